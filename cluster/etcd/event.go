@@ -1,6 +1,8 @@
 package etcd
 
 import (
+	"math"
+
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
 	"github.com/lockstepdb/lockstep/cluster/watch"
@@ -29,7 +31,13 @@ func changesAt(m *kv.Machine, wanted watch.Request, revision uint64) (changes []
 	if err != nil {
 		return nil, err
 	}
-	for r.Next() && r.Revision() == revision {
+	changes = readChanges(&r, wanted, revision, math.MaxInt)
+	return changes, r.Err()
+}
+
+// readChanges reads the next changes of one revision that match a watch, until they have bytesMin.
+func readChanges(r *kv.ChangeReader, wanted watch.Request, revision uint64, bytesMin int) (changes []*kv.Change) {
+	for bytes := 0; bytes < bytesMin && r.Next() && r.Revision() == revision; {
 		if !rangeContains(wanted.Key, wanted.End, r.Key()) || r.Deleted() && wanted.NoDeletes ||
 			!r.Deleted() && wanted.NoPuts {
 			continue
@@ -38,9 +46,9 @@ func changesAt(m *kv.Machine, wanted watch.Request, revision uint64) (changes []
 		if !wanted.Previous {
 			c.Previous = nil
 		}
-		changes = append(changes, c)
+		changes, bytes = append(changes, c), bytes+changeBytes(c)
 	}
-	return changes, r.Err()
+	return changes
 }
 
 // fragmentLength returns how many of the changes go into the next fragment.

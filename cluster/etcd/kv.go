@@ -86,16 +86,20 @@ func (s kvService) DeleteRange(ctx context.Context, q *pb.DeleteRangeRequest) (*
 // applyOp applies one operation as a transaction, because a plain command cannot return previous
 // values or delete a range. bytes is the memory that the client's request holds.
 func (s kvService) applyOp(ctx context.Context, op kv.Op, bytes int) (*responseBuilder, *kv.OpResponse, error) {
-	o, t, err := s.applyTxn(ctx, &kv.Txn{Then: []kv.Op{op}}, bytes)
+	o, t, err := s.applyTxn(ctx, &kv.Txn{Then: []kv.Op{op}}, nil, bytes)
 	if err != nil {
 		return nil, nil, err
 	}
+	o.useParts(s.partsOf(ctx), t)
 	return o, &t.Ops[0], nil
 }
 
 // applyTxn proposes a transaction; bytes is the memory that the client's request holds. If the
-// reply lacks what the transaction read, applyTxn reads that from the MVCC history.
-func (s kvService) applyTxn(ctx context.Context, t *kv.Txn, bytes int) (*responseBuilder, *kv.TxnResponse, error) {
+// reply lacks what the transaction read, applyTxn reads that from the MVCC history. q is the request
+// that t was made from, or nil if t has no range.
+func (s kvService) applyTxn(
+	ctx context.Context, t *kv.Txn, q *pb.TxnRequest, bytes int,
+) (*responseBuilder, *kv.TxnResponse, error) {
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.Transaction, Txn: t}, bytes)
 	if err != nil {
 		return nil, nil, err
@@ -106,7 +110,8 @@ func (s kvService) applyTxn(ctx context.Context, t *kv.Txn, bytes int) (*respons
 	}
 	e := txnEvaluator{service: s.service, ctx: ctx, before: o.after - min(reply.Result.Changed, 1), after: o.after}
 	if s.node.Linearize(ctx) == nil {
-		if response, err := e.evaluateTxn(t); err == nil {
+		if response, err := e.evaluateTxn(t, q); err == nil {
+			o.deferred = e.deferred
 			return o, response, nil
 		}
 	}
@@ -119,7 +124,7 @@ func (s kvService) applyTxn(ctx context.Context, t *kv.Txn, bytes int) (*respons
 // read is linearizable unless serializable is set. If its revision is compacted meanwhile, the
 // transaction is proposed after all, with bytes as the memory that its request holds.
 func (s kvService) evaluateReadOnly(
-	ctx context.Context, t *kv.Txn, serializable bool, bytes int,
+	ctx context.Context, t *kv.Txn, q *pb.TxnRequest, serializable bool, bytes int,
 ) (*responseBuilder, *kv.TxnResponse, error) {
 	if err := s.beginRead(ctx, serializable); err != nil {
 		return nil, nil, err
@@ -133,13 +138,13 @@ func (s kvService) evaluateReadOnly(
 		return nil, nil, Invalid(err)
 	}
 	e := txnEvaluator{service: s.service, ctx: ctx, before: revision, after: revision}
-	response, err := e.evaluateTxn(t)
+	response, err := e.evaluateTxn(t, q)
 	// The revision may have been compacted during the evaluation; if no history is kept, any write
 	// causes that. The transaction then goes through the log.
 	if reasonOf(err) == outcome.ReasonCompacted && s.node.Machine().Compacted() > revision {
-		return s.applyTxn(ctx, t, bytes)
+		return s.applyTxn(ctx, t, q, bytes)
 	}
-	return &responseBuilder{after: revision}, response, err
+	return &responseBuilder{after: revision, deferred: e.deferred}, response, err
 }
 
 // Txn runs the success or the failure branch of a transaction, depending on its compares.
@@ -160,9 +165,9 @@ func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, 
 	floor := s.node.Machine().Compacted()
 	t := txnOf(q, floor)
 	if reads {
-		o, response, err = s.evaluateReadOnly(ctx, t, serializable, proto.Size(q))
+		o, response, err = s.evaluateReadOnly(ctx, t, q, serializable, proto.Size(q))
 	} else {
-		o, response, err = s.applyTxn(ctx, t, proto.Size(q))
+		o, response, err = s.applyTxn(ctx, t, q, proto.Size(q))
 	}
 	// Only with this floor has txnOf used unreachableRevision. With any other, the client's own
 	// revision was in the future, even if the store has reached it by now. If q names both kinds of
@@ -175,6 +180,9 @@ func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, 
 	}
 	if err != nil {
 		return nil, err
+	}
+	if o.useParts(s.partsOf(ctx), response); o.parts != nil {
+		o.parts.ReadOnly = reads
 	}
 	out := o.txn(q, response)
 	out.Header = s.header(o.after)

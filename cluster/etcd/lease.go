@@ -189,6 +189,10 @@ func (s leaseService) LeaseTimeToLive(ctx context.Context,
 				return nil, err
 			}
 		}
+		if r := s.partsOf(ctx); r != nil {
+			r.Add(out, "keys", leaseKeyParts(out.Keys))
+			r.Keys, out.Keys = len(out.Keys)/4, nil // a key alone is smaller
+		}
 	}
 	return out, checkNotReleased(m)
 }

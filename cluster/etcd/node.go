@@ -78,6 +78,8 @@ type Watcher interface {
 type service struct {
 	node      Node
 	clusterID uint64 // a hash of the cluster's name
+	// heldKeysMax is the result of partsNode.HeldKeysMax, or 0 if the node is no partsNode.
+	heldKeysMax int
 	// simulated is nil, and knobs is zero, except in the simulator.
 	simulated simulatedNode
 	knobs     knobs.Set
@@ -97,9 +99,12 @@ func Register(to grpc.ServiceRegistrar, n Node, name string, each func(*grpc.Ser
 	if simulated, ok := n.(simulatedNode); ok {
 		s.simulated, s.knobs = simulated, simulated.Knobs()
 	}
-	to.RegisterService(each(kvServiceDesc()), kvService{service: s})
+	if sendsParts, ok := n.(partsNode); ok {
+		s.heldKeysMax = sendsParts.HeldKeysMax()
+	}
+	to.RegisterService(each(inParts(kvServiceDesc(), "Txn", "DeleteRange")), kvService{service: s})
 	to.RegisterService(each(&pb.Watch_ServiceDesc), watchService{service: s})
-	to.RegisterService(each(&pb.Lease_ServiceDesc), leaseService{service: s})
+	to.RegisterService(each(inParts(&pb.Lease_ServiceDesc, "LeaseTimeToLive")), leaseService{service: s})
 	to.RegisterService(each(&pb.Cluster_ServiceDesc), clusterService{service: s})
 	to.RegisterService(each(&pb.Maintenance_ServiceDesc), maintenanceService{service: s})
 	to.RegisterService(each(&pb.Auth_ServiceDesc), authService{service: s})

@@ -4,6 +4,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/encoding/protowire"
 
+	"github.com/lockstepdb/lockstep/cluster/internal/parts"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -148,6 +149,8 @@ func ValueBytes(response any) (n int) {
 		for i := range r.items {
 			n += len(r.items[i].Value)
 		}
+	case *parts.Response:
+		n = r.ValueBytes + ValueBytes(r.Shell)
 	case *pb.RangeResponse:
 		for _, one := range r.GetKvs() {
 			n += len(one.Value)

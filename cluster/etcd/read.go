@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/lockstepdb/lockstep/cluster/internal/parts"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -18,13 +20,9 @@ const (
 	// streamKeysMax and streamBytesMax bound one message of RangeStream.
 	streamKeysMax  = 4 << 10
 	streamBytesMax = 512 << 10
-	// unreservedKeysMax is how many keys a transaction may read without reserving memory. It equals
-	// the largest page of Lockstep's own API.
-	unreservedKeysMax = 16 << 10
-	// unreservedRangeKeysMax is how many keys a Range call may read without reserving memory. It is
-	// low because a Range reserves only for the keys that it returns, which is cheap. Kubernetes
-	// lists in pages of 500 keys, which stay below it.
-	unreservedRangeKeysMax = 512
+	// unreservedKeysMax is how many keys a call may read without reserving memory. Kubernetes lists
+	// in pages of 500 keys, which stay below it.
+	unreservedKeysMax = 512
 	// catchUpTimeout bounds how long a serializable read waits for this node to apply the writes
 	// that it has acknowledged.
 	catchUpTimeout = time.Second
@@ -83,6 +81,11 @@ func (s *service) catchUp(ctx context.Context) {
 // read without reserving memory; for a larger result, readRange first waits for a reservation.
 func (s *service) readRange(ctx context.Context, r *kv.Range, unreserved int) (kv.RangeResult, error) {
 	keys, err := s.countKeysAbove(r, unreserved)
+	return s.readCounted(ctx, r, keys, err)
+}
+
+// readCounted is the rest of readRange, with the results of countKeysAbove.
+func (s *service) readCounted(ctx context.Context, r *kv.Range, keys int, err error) (kv.RangeResult, error) {
 	if keys > 0 {
 		err = s.node.ReserveKeys(ctx, keys)
 	}
@@ -109,35 +112,47 @@ func (s *service) countKeysAbove(r *kv.Range, bound int) (int, error) {
 	return keys, nil
 }
 
-// serveRange implements the Range method.
-func (s kvService) serveRange(ctx context.Context, q *pb.RangeRequest) (*Page, error) {
+// serveRange implements the Range method. It returns a *Page or a *parts.Response.
+func (s kvService) serveRange(ctx context.Context, q *pb.RangeRequest) (any, error) {
 	if err := validateRange(q); err != nil {
 		return nil, err
 	}
-	result, err := s.readRequested(ctx, q)
+	result, deferred, err := s.readRequested(ctx, q)
 	if err != nil {
 		return nil, err
 	}
 	p := pageOf(q, &result)
 	p.header, p.revision = s.readHeader(q, &result), result.Revision
-	return p, nil
+	if s.heldKeysMax == 0 || deferred == nil && p.Size() <= partBytesMax {
+		return p, nil
+	}
+	out := &parts.Response{Revision: p.revision}
+	out.Shell = addKeys(out, p, deferred, partBytesMax)
+	return out, nil
 }
 
-// readRequested waits for the consistency that a request asks for, and reads its range.
-func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.RangeResult, error) {
+// readRequested waits for the consistency that a request asks for, and reads its range or defers
+// its keys.
+func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.RangeResult, *deferredKeys, error) {
 	r := rangeOf(q)
 	if len(r.End) == 0 && q.Revision <= 0 && !r.CountOnly && !r.KeysOnly {
 		if result, ok, err := s.getKey(ctx, r.Key, q.Serializable); ok || err != nil {
-			return result, err
+			return result, nil, err
 		}
 	}
 	if err := s.beginRead(ctx, q.Serializable); err != nil {
-		return kv.RangeResult{}, err
+		return kv.RangeResult{}, nil, err
 	}
 	if err := s.checkRevision(q.Revision); err != nil {
-		return kv.RangeResult{}, err
+		return kv.RangeResult{}, nil, err
 	}
-	return s.readRange(ctx, &r, s.knobs.EtcdUnreservedKeys.Or(unreservedRangeKeysMax))
+	keys, err := s.countKeysAbove(&r, s.knobs.EtcdUnreservedKeys.Or(unreservedKeysMax))
+	if keys > s.heldKeysMax && s.canDefer() && isInStoreOrder(q) {
+		r.Revision = cmp.Or(r.Revision, s.node.Machine().Revision())
+		return s.deferKeys(ctx, r, asRange)
+	}
+	result, err := s.readCounted(ctx, &r, keys, err)
+	return result, nil, err
 }
 
 // getKey is the fast path for one key, which needs no view of the ordered index. ok is false if the

@@ -5,7 +5,10 @@ import (
 	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/protobuf/proto"
 
+	"github.com/lockstepdb/lockstep/cluster/internal/parts"
+	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -143,6 +146,23 @@ type responseBuilder struct {
 	after        uint64 // the store's revision after the transaction
 	txnChanged   bool   // the transaction changed a key
 	changedSoFar bool   // an operation converted so far changed a key
+
+	// parts takes the keys of a large response. If it is nil, they go into the messages.
+	parts    *parts.Response
+	deferred map[*kv.OpResponse]*deferredKeys
+}
+
+// useParts makes the builder put the keys of t into r, unless they are few and small.
+func (o *responseBuilder) useParts(r *parts.Response, t *kv.TxnResponse) {
+	if keys, bytes := kvconvert.TxnResponseSize(t); r != nil && (len(o.deferred) > 0 || keys*kv.ItemOverheadBytes+bytes > partBytesMax) {
+		o.parts, r.Revision = r, o.after-min(o.after, 1)
+		r.Lists = map[proto.Message]parts.List{}
+	}
+}
+
+// partBytes returns the size of the parts of one operation's keys.
+func partBytes(items []kv.KeyValue) int {
+	return min(max(partBytesMax, keysSize(items)/partsPerRange), largePartBytesMax)
 }
 
 func (o *responseBuilder) revision() int64 {
@@ -173,8 +193,13 @@ func (o *responseBuilder) txn(q *pb.TxnRequest, t *kv.TxnResponse) *pb.TxnRespon
 func (o *responseBuilder) op(q *pb.RequestOp, r *kv.OpResponse) *pb.ResponseOp {
 	switch q := q.Request.(type) {
 	case *pb.RequestOp_RequestRange:
-		response := pageOf(q.RequestRange, r.Range).Message()
-		response.Header = o.header()
+		page := pageOf(q.RequestRange, r.Range)
+		var response *pb.RangeResponse
+		if page.header = o.header(); o.parts != nil {
+			response = addKeys(o.parts, page, o.deferred[r], partBytes(page.items))
+		} else {
+			response = page.Message()
+		}
 		return &pb.ResponseOp{Response: &pb.ResponseOp_ResponseRange{ResponseRange: response}}
 	case *pb.RequestOp_RequestPut:
 		return &pb.ResponseOp{Response: &pb.ResponseOp_ResponsePut{ResponsePut: o.put(r)}}
@@ -195,5 +220,11 @@ func (o *responseBuilder) put(r *kv.OpResponse) *pb.PutResponse {
 
 func (o *responseBuilder) delete(r *kv.OpResponse) *pb.DeleteRangeResponse {
 	o.changedSoFar = o.changedSoFar || r.Deleted > 0
-	return &pb.DeleteRangeResponse{Header: o.header(), Deleted: int64(r.Deleted), PrevKvs: keyValues(r.Previous)}
+	out := &pb.DeleteRangeResponse{Header: o.header(), Deleted: int64(r.Deleted)}
+	if o.parts != nil {
+		o.parts.Add(out, "prev_kvs", takeParts(o.parts, r.Previous, o.deferred[r], partBytes(r.Previous), asPrevious))
+	} else {
+		out.PrevKvs = keyValues(r.Previous)
+	}
+	return out
 }

@@ -22,6 +22,10 @@ const txnKeysMax = 1 << 20
 var errTxnReadsTooMuch = status.Errorf(codes.ResourceExhausted,
 	"etcdserver: the transaction reads more than %d keys: read them in pages", txnKeysMax)
 
+// errNoMemory refuses a transaction whose keys can neither be held in memory nor deferred.
+var errNoMemory = status.Error(codes.ResourceExhausted, "etcdserver: the transaction sorts, filters or reads "+
+	"after writing more keys than fit into this node's memory-limit: read them in pages")
+
 // comparedKeysMax bounds the keys that all compares of one transaction read together in a
 // txnEvaluator. Compares need no memory, but each of thousands might scan the entire store.
 const comparedKeysMax = 1 << 24
@@ -42,9 +46,11 @@ type txnEvaluator struct {
 	before, after uint64   // store revisions around the transaction; 0 is the empty store
 	writes        []*kv.Op // the puts and deletes evaluated so far
 	keysRead      int      // by operations, so far
+	keysHeld      int      // of those, the ones that are not deferred
 	keysCompared  int      // by compares, so far
-	operations    int      // in the branches that were chosen so far
+	operations    int      // not begun yet, in the branches that were chosen so far
 	reserved      bool     // the memory for all reads is reserved
+	deferred      map[*kv.OpResponse]*deferredKeys
 }
 
 // isReadOnly returns reads = true if neither branch of q writes. serializable is true if there is
@@ -66,44 +72,78 @@ func isReadOnly(q *pb.TxnRequest) (reads, serializable bool) {
 	return true, serializable
 }
 
-func (e *txnEvaluator) evaluateTxn(t *kv.Txn) (*kv.TxnResponse, error) {
-	out, ops := &kv.TxnResponse{Succeeded: true, Revision: e.after}, t.Then
+// evaluateTxn evaluates t. q is the request that t was made from, or nil if t has no range.
+func (e *txnEvaluator) evaluateTxn(t *kv.Txn, q *pb.TxnRequest) (*kv.TxnResponse, error) {
+	out, ops, asked := &kv.TxnResponse{Succeeded: true, Revision: e.after}, t.Then, q.GetSuccess()
 	for i := range t.Compares {
 		holds, err := e.compare(&t.Compares[i])
 		if err != nil {
 			return nil, err
 		}
 		if !holds {
-			out.Succeeded, ops = false, t.Else
+			out.Succeeded, ops, asked = false, t.Else, q.GetFailure()
 			break
 		}
 	}
 	out.Ops = make([]kv.OpResponse, len(ops))
 	e.operations += len(ops)
 	for i := range ops {
-		if err := e.evaluateOp(&ops[i], &out.Ops[i]); err != nil {
+		var request *pb.RequestOp
+		if e.operations--; q != nil {
+			request = asked[i]
+		}
+		if err := e.evaluateOp(&ops[i], request, &out.Ops[i]); err != nil {
 			return nil, err
 		}
 	}
 	return out, nil
 }
 
-func (e *txnEvaluator) evaluateOp(op *kv.Op, out *kv.OpResponse) (err error) {
+func (e *txnEvaluator) evaluateOp(op *kv.Op, q *pb.RequestOp, out *kv.OpResponse) (err error) {
 	var result kv.RangeResult
 	switch out.Kind = op.Kind; op.Kind {
 	case kv.OpTxn:
-		out.Txn, err = e.evaluateTxn(op.Txn)
+		out.Txn, err = e.evaluateTxn(op.Txn, q.GetRequestTxn())
 	case kv.OpRange:
-		result, err = e.readVisible(*op.Range)
+		if result, err = e.readVisible(*op.Range); err == errNoMemory && isInStoreOrder(q.GetRequestRange()) {
+			result, err = e.deferRead(*op.Range, out, asRange)
+		}
 		out.Range = &result
 	default:
-		result, err = e.readVisible(kv.Range{Key: op.Key, End: op.End, CountOnly: !op.PreviousValue})
+		r := kv.Range{Key: op.Key, End: op.End, CountOnly: !op.PreviousValue}
+		if result, err = e.readVisible(r); err == errNoMemory {
+			result, err = e.deferRead(r, out, asPrevious)
+		}
 		if out.Previous = result.Items; op.Kind == kv.OpDelete {
 			out.Deleted = result.Count
 		}
 		e.writes = append(e.writes, op)
 	}
 	return err
+}
+
+// deferRead is readVisible for an operation whose keys don't fit into memory. It can't merge the
+// transaction's own writes into them.
+func (e *txnEvaluator) deferRead(
+	r kv.Range, out *kv.OpResponse, message func([]kv.KeyValue) any,
+) (kv.RangeResult, error) {
+	if r.Revision == 0 && e.hasWritten(&r) {
+		return kv.RangeResult{}, errNoMemory
+	}
+	r.Revision = cmp.Or(r.Revision, e.before)
+	result, deferred, err := e.deferKeys(e.ctx, r, message)
+	if e.deferred == nil {
+		e.deferred = map[*kv.OpResponse]*deferredKeys{}
+	}
+	e.deferred[out] = deferred
+	return result, err
+}
+
+// hasWritten reports whether an earlier operation may have written a key of r.
+func (e *txnEvaluator) hasWritten(r *kv.Range) bool {
+	return slices.ContainsFunc(e.writes, func(w *kv.Op) bool {
+		return rangeContains(r.Key, r.End, w.Key) || rangeContains(w.Key, w.End, r.Key)
+	})
 }
 
 // readVisible reads a range as the next operation sees it, including the transaction's earlier
@@ -114,7 +154,7 @@ func (e *txnEvaluator) readVisible(r kv.Range) (kv.RangeResult, error) {
 		return kv.RangeResult{}, rpctypes.ErrGRPCFutureRev
 	case r.Revision != 0:
 		return e.readAt(r, r.Revision)
-	case len(e.writes) == 0:
+	case !e.hasWritten(&r):
 		return e.readAt(r, e.before)
 	}
 	old, err := e.readAt(kv.Range{Key: r.Key, End: r.End, KeysOnly: r.KeysOnly}, e.before)
@@ -176,24 +216,35 @@ func (e *txnEvaluator) readAt(r kv.Range, revision uint64) (kv.RangeResult, erro
 		return kv.RangeResult{}, err
 	}
 	result, err := e.node.Range(&r)
-	e.keysRead += len(result.Items)
+	e.keysRead, e.keysHeld = e.keysRead+len(result.Items), e.keysHeld+len(result.Items)
 	return result, err
 }
 
 // reserveKeys prepares the read of r. It fails if the transaction would read more than txnKeysMax
-// keys. When the transaction first exceeds unreservedKeysMax keys, it waits for memory for
-// txnKeysMax keys at once: transactions that held one reservation and waited for another could
-// deadlock.
+// keys, and with errNoMemory if it can't hold them. When the transaction first exceeds
+// unreservedKeysMax keys, it waits for all the memory that it may need: transactions that held one
+// reservation and waited for another could deadlock.
 func (e *txnEvaluator) reserveKeys(r *kv.Range) error {
-	switch keys, err := e.countKeysAbove(r, e.knobs.EtcdUnreservedKeys.Or(unreservedKeysMax)-e.keysRead); {
-	case e.keysRead+keys > e.knobs.EtcdTxnKeys.Or(txnKeysMax):
+	keys, err := e.countKeysAbove(r, e.knobs.EtcdUnreservedKeys.Or(unreservedKeysMax)-e.keysHeld)
+	if e.keysRead+keys > e.knobs.EtcdTxnKeys.Or(txnKeysMax) {
 		return errTxnReadsTooMuch
-	case keys == 0 || e.reserved:
+	}
+	most := txnKeysMax
+	if e.canDefer() {
+		most = min(most, e.heldKeysMax)
+	}
+	switch {
+	case keys == 0:
 		return err
+	case e.keysHeld+keys > most:
+		e.keysRead += keys
+		return errNoMemory
+	case e.reserved:
+		return nil
 	}
 	e.reserved = true
 	// No operation reads more keys than the store has.
-	return e.node.ReserveKeys(e.ctx, min(txnKeysMax, e.operations*e.node.Machine().Stats().Keys))
+	return e.node.ReserveKeys(e.ctx, min(most, e.keysHeld+keys+e.operations*e.node.Machine().Stats().Keys))
 }
 
 // rangeContains reports whether key is in the range from first to end, as kv.Range defines it.

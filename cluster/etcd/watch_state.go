@@ -8,6 +8,7 @@ import (
 	"sort"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
@@ -222,12 +223,16 @@ func (s *Watches) deliver(w *watcher) {
 // watcher.
 func (s *Watches) sendSplitRevision(w *watcher) bool {
 	var err error
-	s.driver.WithMemory(w.splitBytes, func() {
-		var changes []*kv.Change
-		if changes, err = changesAt(s.driver.Machine(), WatchRequest(w.request), w.splitRevision); err == nil {
-			s.sendEvents(w, changes, w.splitRevision)
-		}
-	})
+	if stream, ok := s.driver.(*watchStream); ok && stream.defersEvents(w.splitBytes) {
+		err = stream.sendDeferred(w)
+	} else {
+		s.driver.WithMemory(w.splitBytes, func() {
+			var changes []*kv.Change
+			if changes, err = changesAt(s.driver.Machine(), WatchRequest(w.request), w.splitRevision); err == nil {
+				s.sendEvents(w, changes, w.splitRevision)
+			}
+		})
+	}
 	w.splitRevision, w.splitBytes = 0, 0
 	if errors.Is(err, kv.ErrReleased) {
 		s.driver.Interrupt()
@@ -238,23 +243,28 @@ func (s *Watches) sendSplitRevision(w *watcher) bool {
 	return err == nil
 }
 
-// sendEvents sends changes as one response, or as its fragments, with revision in the header. As in
-// etcd, events at the compacted revision have no previous values.
+// sendEvents sends changes as one response, or as its fragments, with revision in the header.
 func (s *Watches) sendEvents(w *watcher, changes []*kv.Change, revision uint64) {
 	for len(changes) > 0 {
 		n := len(changes)
 		if w.request.Fragment {
 			n = fragmentLength(changes, s.fragmentBytes.Or(fragmentBytesMax))
 		}
-		events := Events(changes[:n], w.request.PrevKv)
-		for i := 0; w.startsAtCompacted && i < n && events[i].Kv.ModRevision == w.request.StartRevision; i++ {
-			events[i].PrevKv = nil
-		}
 		s.driver.Send(&pb.WatchResponse{
-			Header: s.driver.Header(revision), WatchId: w.id, Events: events, Fragment: n < len(changes),
+			Header: s.driver.Header(revision), WatchId: w.id, Events: w.events(changes[:n]), Fragment: n < len(changes),
 		})
 		changes = changes[n:]
 	}
+}
+
+// events converts changes for this watcher. As in etcd, events at the compacted revision have no
+// previous values.
+func (w *watcher) events(changes []*kv.Change) []*mvccpb.Event {
+	events := Events(changes, w.request.PrevKv)
+	for i := 0; w.startsAtCompacted && i < len(events) && events[i].Kv.ModRevision == w.request.StartRevision; i++ {
+		events[i].PrevKv = nil
+	}
+	return events
 }
 
 // RequestProgress handles a progress request. As in etcd, there is no response if the stream has no

@@ -19,6 +19,9 @@ type Options struct {
 	// read yet. The store keeps such a change until later puts total this many bytes. Default 32
 	// MiB.
 	RetainedBytesMax int
+	// HeldBytesMax bounds the batches that watchers have not finished sending, without keys and
+	// values. Beyond it batches are 512 times smaller. Default 16 times BatchBytesMax.
+	HeldBytesMax int
 }
 
 // WithDefaults returns the options in effect.
@@ -28,6 +31,9 @@ func (o Options) WithDefaults() Options {
 	}
 	if o.BatchBytesMax == 0 {
 		o.BatchBytesMax = 1 << 20
+	}
+	if o.HeldBytesMax == 0 {
+		o.HeldBytesMax = 16 * o.BatchBytesMax
 	}
 	if o.RetainedBytesMax == 0 {
 		o.RetainedBytesMax = 32 << 20
@@ -76,6 +82,7 @@ type Hub struct {
 	building []*watcher // synced watchers whose batch is being filled
 	queue    []*watcher // watchers that serveQueue must serve individually
 	sends    []Send
+	held     int // the sum of watcher.held
 
 	knobs knobs.Set // those of the machine
 }
@@ -175,6 +182,7 @@ func (h *Hub) Cancel(id uint64) {
 		return
 	}
 	w.canceled, w.batch = true, pendingBatch{}
+	h.release(w)
 	delete(h.watchers, id)
 	last := len(h.list) - 1
 	h.list[w.listIndex] = h.list[last]
@@ -194,6 +202,7 @@ func (h *Hub) Ready(id uint64) (step bool) {
 	if w == nil {
 		return false
 	}
+	h.release(w)
 	if w.ready, w.reminders = true, 0; w.behind {
 		h.retainAfter(min(h.retained, w.from-1))
 	}
@@ -339,12 +348,30 @@ func (h *Hub) dispatchChange() {
 			if len(w.batch.changes) == 0 {
 				h.building = append(h.building, w)
 			}
-			if w.add(&h.tip, c, h.options.BatchBytesMax) {
+			if h.add(w, &h.tip, c, sharedChangeBytes) {
 				h.send(w)
 			}
 		}
 	})
 }
+
+// The memory that a change takes in a batch: a pointer into a growing slice if watchers share it,
+// and otherwise also itself and its previous state.
+const sharedChangeBytes, ownChangeBytes = 16, 192
+
+// add is watcher.add, within Options.HeldBytesMax. Otherwise thousands of watchers whose clients
+// don't read would each hold a full batch.
+func (h *Hub) add(w *watcher, r *kv.ChangeReader, c *kv.Change, memory int) (full bool) {
+	bytesMax := h.options.BatchBytesMax
+	if h.held > h.options.HeldBytesMax {
+		bytesMax /= 512
+	}
+	w.held, h.held = w.held+memory, h.held+memory
+	return w.add(r, c, bytesMax)
+}
+
+// release stops counting the batch of a watcher.
+func (h *Hub) release(w *watcher) { w.held, h.held = 0, h.held-w.held }
 
 func withoutPrevious(c *kv.Change) *kv.Change {
 	return &kv.Change{KeyValue: c.KeyValue, Deleted: c.Deleted}
@@ -430,7 +457,7 @@ func (h *Hub) catchUp(w *watcher, changes int) (left int) {
 		if !w.request.Previous {
 			c.Previous = nil
 		}
-		if w.add(r, c, h.options.BatchBytesMax) {
+		if h.add(w, r, c, ownChangeBytes) {
 			h.send(w)
 			return changes
 		}

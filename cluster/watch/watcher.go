@@ -41,6 +41,7 @@ type watcher struct {
 	reminders int // Remind calls since it was last ready
 
 	batch pendingBatch
+	held  int // the memory of its batches since it was last ready; see Options.HeldBytesMax
 }
 
 // pendingBatch holds the changes that were collected for a watcher and not sent yet.

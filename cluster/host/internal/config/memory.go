@@ -51,8 +51,23 @@ func (c Config) WithinMemory() (Config, map[string]string, error) {
 	if usual := defaults.KV.HistoryBytes; c.KV.HistoryBytes == usual && c.MemoryLimit/16 < usual {
 		c.KV.HistoryBytes, why["kv.history-bytes"] = c.MemoryLimit/16, "a sixteenth of the memory limit"
 	}
+	derive := func(key string, count *int, usual int, memoryEach Size) {
+		if most := int(max(c.MemoryLimit, derivedMemoryMin) / memoryEach); *count == usual && most < usual {
+			*count, why[key] = most, fmt.Sprintf("one for each %d KiB of the memory limit", memoryEach>>10)
+		}
+	}
+	derive("server.connections-max", &c.Server.ConnectionsMax, defaults.Server.ConnectionsMax, memoryPerConnection)
+	derive("server.pending-max", &c.Server.PendingMax, defaults.Server.PendingMax, memoryPerRequest)
 	return c, why, nil
 }
+
+// A node has this much memory for each connection that a listener accepts by default, and for each
+// request without a response. A busy connection takes an eighth of that, and a request a sixteenth.
+const (
+	memoryPerConnection = 512 << 10
+	memoryPerRequest    = 16 << 10
+	derivedMemoryMin    = 128 << 20 // a smaller node gets the defaults of this one
+)
 
 // memoryLimit returns how many bytes this process may use, and for messages where that limit comes
 // from: the machine's memory, or the path of a cgroup's file.
@@ -96,6 +111,8 @@ func cgroupLimitFiles(root fs.FS) []string {
 		switch {
 		case parts[1] == "":
 			names = append(names, ancestorFiles("sys/fs/cgroup", parts[2], "memory.max")...)
+			// Above this one the kernel throttles the process instead of ending it.
+			names = append(names, ancestorFiles("sys/fs/cgroup", parts[2], "memory.high")...)
 		case strings.Contains(","+parts[1]+",", ",memory,"):
 			names = append(names, ancestorFiles("sys/fs/cgroup/memory", parts[2], "memory.limit_in_bytes")...)
 		}

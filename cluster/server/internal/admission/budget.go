@@ -39,6 +39,7 @@ func NewBudget(holders string, limit int64, timeout, grace time.Duration) *Budge
 
 // Usage is the state of a Budget.
 type Usage struct {
+	Limit     int64
 	Bytes     int64 // reserved, or held beyond reservations
 	Waiting   int   // number of claims that wait for memory
 	Evictions int   // since the start
@@ -48,7 +49,7 @@ type Usage struct {
 func (b *Budget) Usage() Usage {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	u := Usage{Bytes: b.reserved + b.charged, Evictions: b.evictions}
+	u := Usage{Limit: b.Limit, Bytes: b.reserved + b.charged, Evictions: b.evictions}
 	for i := range b.classes {
 		u.Waiting += b.classes[i].queue.Len()
 	}

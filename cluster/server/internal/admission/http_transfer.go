@@ -147,15 +147,23 @@ func (b *Body) readClaimed(w http.ResponseWriter, r *http.Request, from io.Reade
 		t.Progress(0, streamBytes, true)
 	}
 	err := b.readUpTo(w, from, min(size, SmallBytesMax), 0)
-	if err == nil && size > SmallBytesMax {
-		t.Release(streamBytes) // the clock starts anew with the reservation
-		if !t.Reserve(r.Context(), Size{Own: int64(l.Copies * size)}, 0) {
+	held := streamBytes
+	for err == nil && len(b.Bytes) < size {
+		next := size
+		if r.ContentLength < 0 {
+			next = min(size, growthFactor*len(b.Bytes))
+		}
+		// The clock starts anew with the reservation. What has arrived is charged meanwhile.
+		if len(b.Bytes) > SmallBytesMax {
+			held = streamBytes + int64(len(b.Bytes))
+		}
+		if t.Release(held); !t.Reserve(r.Context(), Size{Own: int64(l.Copies * next)}, 0) {
 			return ErrEvicted
 		}
-		err = b.readUpTo(w, from, size, 0)
+		err = b.readUpTo(w, from, next, 0)
 	}
 	switch {
-	case t.Progress(0, -streamBytes, false):
+	case t.Progress(0, -held, false):
 		return err
 	case t.stalled.Load():
 		return os.ErrDeadlineExceeded
@@ -169,6 +177,9 @@ const (
 	StreamWindowBytes = 64 << 10
 	// streamOverheadBytes estimates the stack and the headers of a stream.
 	streamOverheadBytes = 16 << 10
+	// growthFactor is by how much the buffer and the reservation of a body of unknown length grow.
+	// The steps are few, since each may wait while it holds the bytes so far.
+	growthFactor = 8
 )
 
 // readUpTo reads until the buffer has size bytes, or from fails or ends.

@@ -2,9 +2,9 @@ package admission
 
 import "github.com/prometheus/client_golang/prometheus"
 
-// Collector exports the metrics of budgets. A budget's key in the map is the label value of its
+// Collector exports the metrics of budgets and quotas. A budget's key in the map is the label value of its
 // metrics.
-type Collector map[string]*Budget
+type Collector map[string]interface{ Usage() Usage }
 
 func budgetMetric(name, help string) *prometheus.Desc {
 	return prometheus.NewDesc(name, help, []string{"budget"}, nil)
@@ -25,7 +25,7 @@ func (c Collector) Describe(out chan<- *prometheus.Desc) { prometheus.DescribeBy
 func (c Collector) Collect(out chan<- prometheus.Metric) {
 	for name, b := range c {
 		u := b.Usage()
-		out <- prometheus.MustNewConstMetric(limitMetric, prometheus.GaugeValue, float64(b.Limit), name)
+		out <- prometheus.MustNewConstMetric(limitMetric, prometheus.GaugeValue, float64(u.Limit), name)
 		out <- prometheus.MustNewConstMetric(usedMetric, prometheus.GaugeValue, float64(u.Bytes), name)
 		out <- prometheus.MustNewConstMetric(waitingMetric, prometheus.GaugeValue, float64(u.Waiting), name)
 		out <- prometheus.MustNewConstMetric(evictedMetric, prometheus.CounterValue, float64(u.Evictions), name)

@@ -6,7 +6,9 @@ import (
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/internal/parts"
 	"github.com/lockstepdb/lockstep/kv/form"
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 )
 
@@ -22,6 +24,7 @@ type encoder struct {
 	flush      func([]byte) bool
 	failed     bool
 	needsComma bool
+	lists      map[proto.Message]parts.List // of a response in parts
 }
 
 func (e *encoder) flushIfFull() {
@@ -55,30 +58,47 @@ func (e *encoder) message(m protoreflect.Message) {
 	e.close('}')
 }
 
-// page writes the response of Range. It converts one part at a time, and drops the parts that are
-// written.
-func (e *encoder) page(p *etcd.Page) {
-	parts := p.Split(flushBytes)
-	e.open('{')
-	e.fields(parts[0].Message().ProtoReflect())
-	if keys := parts[1 : len(parts)-1]; len(keys) > 0 {
-		e.name("kvs")
-		e.open('[')
-		for i := 0; i < len(keys) && !e.failed; i++ {
-			for _, key := range keys[i].Message().Kvs {
-				e.message(key.ProtoReflect())
-			}
-		}
-		e.close(']')
+// response writes a protobuf message, an *etcd.Page or a *parts.Response.
+func (e *encoder) response(message any) {
+	if r, ok := message.(*parts.Response); ok {
+		e.lists, message = r.Lists, r.Shell
 	}
-	e.fields(parts[len(parts)-1].Message().ProtoReflect())
-	e.close('}')
+	e.message(reflectOn(message))
+}
+
+func reflectOn(message any) protoreflect.Message {
+	if page, ok := message.(*etcd.Page); ok {
+		return page.Message().ProtoReflect()
+	}
+	return message.(proto.Message).ProtoReflect()
+}
+
+// listInParts writes the repeated field f. It loads one part at a time.
+func (e *encoder) listInParts(f protoreflect.FieldDescriptor, all []parts.Part) {
+	e.name(f.Name())
+	e.open('[')
+	for i := 0; i < len(all) && !e.failed; i++ {
+		loaded, err := all[i].Load()
+		if e.failed = err != nil; !e.failed {
+			e.elements(f, reflectOn(loaded).Get(f).List())
+		}
+	}
+	e.close(']')
+}
+
+func (e *encoder) elements(f protoreflect.FieldDescriptor, list protoreflect.List) {
+	for i := range list.Len() {
+		e.value(f, list.Get(i))
+	}
 }
 
 // fields writes the fields of m that are set, in the order of their declaration.
 func (e *encoder) fields(m protoreflect.Message) {
 	for all, i := m.Descriptor().Fields(), 0; i < all.Len() && !e.failed; i++ {
 		f := all.Get(i)
+		if f.IsList() && e.lists[m.Interface()].Field == f.Name() {
+			e.listInParts(f, e.lists[m.Interface()].Parts)
+		}
 		if !m.Has(f) {
 			continue
 		}
@@ -87,9 +107,7 @@ func (e *encoder) fields(m protoreflect.Message) {
 			continue
 		}
 		e.open('[')
-		for list, j := m.Get(f).List(), 0; j < list.Len(); j++ {
-			e.value(f, list.Get(j))
-		}
+		e.elements(f, m.Get(f).List())
 		e.close(']')
 	}
 }

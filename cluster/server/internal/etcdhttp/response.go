@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/internal/parts"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/grpcapi"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -27,8 +27,8 @@ func (x *exchange) Send(ctx context.Context, message any, size int) (err error) 
 		return errNotSent
 	}
 	defer x.download.Release(0)
-	if x.route.sendsStream {
-		err = x.sendResult(ctx, message.(proto.Message), size)
+	if m, ok := message.(proto.Message); ok && x.route.sendsStream {
+		err = x.sendResult(ctx, m, size)
 	} else {
 		err = x.sendResponse(ctx, message, size)
 	}
@@ -78,39 +78,37 @@ func lineMemory(watch *pb.WatchResponse, bytes int64) admission.Size {
 	return memory
 }
 
-// sendResponse sends the only message of a call, and encodes it while it leaves. It reserves what
-// the message keeps in memory, as for gRPC.
+// sendResponse sends the only message of a call, or a stream's message in parts, and encodes it
+// while it leaves. It reserves what the message keeps in memory, as for gRPC.
 func (x *exchange) sendResponse(ctx context.Context, message any, size int) error {
 	x.ReleaseRequest() // before the response waits for its own memory
-	page, isPage := message.(*etcd.Page)
-	memory, revision := admission.Size{Own: int64(size)}, uint64(0)
-	// Only a read gives up waiting for memory. A write has taken effect already.
+	memory := admission.Size{Own: int64(size)}
+	inParts, _ := message.(*parts.Response)
+	if inParts != nil {
+		memory.Own = grpcapi.PartsBytes(inParts)
+	}
 	timeout, refusal := time.Duration(0), service.FailUnknown
-	if isPage {
-		var keys int
-		keys, revision = page.Retains()
-		memory.Own = int64(keys*grpcapi.PageKeyBytes + min(size, 2*flushBytes))
+	if grpcapi.IsRead(service.MethodOf(x.route.fullMethod), message) {
 		timeout, refusal = x.s.RequestTimeout, service.BudgetFull(x.s.Leaving)
 	}
 	if x.download.EndPin(memory); !x.download.Reserve(ctx, memory, timeout) {
 		return x.s.StatusOf(ctx, refusal)
 	}
 	x.writeHeader(http.StatusOK)
-	unsent := int64(size)
 	e := encoder{flush: func(b []byte) bool {
-		// Once their revision is compacted, the page may be all that keeps its values alive.
-		unsent -= int64(base64.StdEncoding.DecodedLen(len(b)))
-		if isPage && unsent > 0 && x.s.Backend.Machine().Compacted() > revision {
-			x.download.Resize(admission.Size{Own: memory.Own + unsent})
+		size -= base64.StdEncoding.DecodedLen(len(b))
+		if orphaned := x.s.OrphanedBytes(inParts, size); orphaned > 0 {
+			x.download.Resize(admission.Size{Own: memory.Own + orphaned})
 		}
 		return x.download.Write(x.w, b)
 	}}
-	if isPage {
-		e.page(page)
-	} else {
-		e.message(message.(proto.Message).ProtoReflect())
+	if x.route.sendsStream {
+		e.b = append(e.b, `{"result":`...)
 	}
-	if e.failed || !e.flush(e.b) {
+	if e.response(message); x.route.sendsStream {
+		e.b = append(e.b, "}\n"...)
+	}
+	if e.failed || !e.flush(e.b) || x.route.sendsStream && http.NewResponseController(x.w).Flush() != nil {
 		return errNotSent
 	}
 	return nil

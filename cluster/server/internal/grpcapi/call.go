@@ -44,6 +44,10 @@ type callState struct {
 	out  *sender         // nil until it is needed
 
 	claim admission.Claim // on the budget for arriving requests
+	// hold counts the call itself, unless it needs no token; see open_streams.go.
+	hold      admission.Hold
+	anonymous *anonymousStream
+	pinned    bool // the keys of its response have a reservation; see pin
 
 	mu       sync.Mutex // taken before frameConn.mu and the budgets' locks
 	reserved bool       // the call has asked its budget to reserve memory
@@ -101,10 +105,14 @@ func callOf(ctx context.Context) *callState {
 func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context, error) {
 	k := service.MethodOf(info.FullMethodName)
 	p, ok := peer.FromContext(ctx)
-	if k == service.MethodOther || !ok {
-		return ctx, nil // it gets no handler
+	if !ok {
+		return ctx, nil
 	}
 	f := p.AuthInfo.(frameAuthInfo).conn
+	if k == service.MethodOther {
+		f.openStream(nil)
+		return ctx, nil // it gets no handler
+	}
 	c := &callState{
 		Context: ctx, s: s, conn: f, stream: f.lastOpened, method: k,
 		transport: service.TransportOf(info.FullMethodName), began: time.Now(), headers: info.Header, awaiting: true,
@@ -115,6 +123,8 @@ func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context,
 		budget = s.Anonymous
 	}
 	c.claim.Init(budget, c, f)
+	s.InitHold(&c.hold, k)
+	f.openStream(c)
 	f.fresh = c
 	f.callsOpened.Add(1)
 	return c, nil
@@ -132,15 +142,7 @@ func (c *callState) expectsBytes() bool {
 }
 
 // overheadBytes estimates the memory of the call apart from its messages: its stack and headers.
-func (c *callState) overheadBytes() int64 {
-	n := callBytes
-	for name, values := range c.headers {
-		for _, v := range values {
-			n += len(name) + len(v)
-		}
-	}
-	return int64(n)
-}
+func (c *callState) overheadBytes() int64 { return callBytes + service.HeaderBytes(c.headers) }
 
 // beginCounting starts to count a call's memory against its budget, and registers the call with the
 // connection, which then reports each of its DATA frames. It is for calls that do not arrive in a
@@ -225,13 +227,7 @@ func (c *callState) takeMessage(bytes int) {
 	defer c.mu.Unlock()
 	c.awaiting = false
 	c.pending = max(0, c.pending-messagePrefixBytes-bytes)
-	held := int64(c.pending)
-	// Anyone may keep a stream open that needs no token, so its stack and headers keep counting
-	// against the budget.
-	if c.method.IsPublic() {
-		held += c.overheadBytes()
-	}
-	c.claim.Release(held)
+	c.claim.Release(int64(c.pending))
 }
 
 // Evict implements admission.Holder by refusing the call: with a timeout if its client has stopped
@@ -246,12 +242,12 @@ func (c *callState) Evict(stalled, _ bool) {
 }
 
 // refuse ends a call whose handler may be waiting for the rest of a message. A handler that watches
-// c.refused first sends its outstanding results.
-func (c *callState) refuse(f *service.Failure) {
+// c.refused first sends its outstanding results. refuse returns false if it is too late for that.
+func (c *callState) refuse(f *service.Failure) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.finished || c.refusal != nil {
-		return
+		return false
 	}
 	c.refusal = f
 	c.conn.closeUnlessUsed(refusedLinger)
@@ -262,6 +258,7 @@ func (c *callState) refuse(f *service.Failure) {
 		// handler's context, and ends its receives and sends.
 		stream.WriteStatus(status.Convert(c.translateError(statusError(f, nil))))
 	}
+	return true
 }
 
 // errRefused is a placeholder error for a call that was refused before its handler began. The

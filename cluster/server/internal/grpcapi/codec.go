@@ -3,7 +3,7 @@ package grpcapi
 import (
 	"sync/atomic"
 
-	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/internal/parts"
 	"google.golang.org/grpc/mem"
 	protobuf "google.golang.org/protobuf/proto"
 )
@@ -54,42 +54,60 @@ func (codec) Unmarshal(data mem.BufferSlice, v any) error {
 	return nil
 }
 
-// encodedSize returns the length of a response, which is a selfEncoding or a protobuf message.
+// encodedSize returns the length of a response, which is a selfEncoding, in parts, or a protobuf
+// message.
 func encodedSize(message any, o protobuf.MarshalOptions) int {
-	if m, ok := message.(selfEncoding); ok {
+	switch m := message.(type) {
+	case selfEncoding:
 		return m.Size()
+	case *parts.Response:
+		_, size := m.Encoding()
+		return size
 	}
 	return o.Size(message.(protobuf.Message))
 }
 
-// encodeLazily returns the encoding of a range of etcd's API, which may be as large as the store.
-// Each part is encoded only when gRPC is about to write it, and is freed after that. largest is
-// the size of the largest part.
-func encodeLazily(page *etcd.Page) (encoded mem.BufferSlice, largest int) {
-	// A part gets half of a pooled buffer, which leaves space for the keys' revisions.
-	for _, part := range page.Split(pooledBytesMax / 2) {
-		b := &lazyBuffer{part: part}
+// encodeLazily returns the encoding of a response in parts. Each part is encoded only when gRPC is
+// about to write it, and is freed after that.
+func (c *callState) encodeLazily(r *parts.Response) mem.BufferSlice {
+	all, _ := r.Encoding()
+	encoded := make(mem.BufferSlice, len(all))
+	for i, part := range all {
+		b := &lazyBuffer{part: part, call: c}
 		b.references.Store(1)
-		encoded, largest = append(encoded, b), max(largest, part.Size())
+		encoded[i] = b
 	}
-	return encoded, largest
+	return encoded
 }
 
-// lazyBuffer is a part of an etcd range response that is encoded only when gRPC reads it. It
-// implements the methods of mem.Buffer that gRPC uses to send.
+// lazyBuffer is a part of a response that is encoded only when gRPC reads it. It implements the
+// methods of mem.Buffer that gRPC uses to send.
 type lazyBuffer struct {
 	mem.Buffer // nil until gRPC reads it, which one goroutine does
-	part       *etcd.Page
+	part       parts.Part
+	call       *callState
 	references atomic.Int32
 }
 
-func (b *lazyBuffer) Len() int { return b.part.Size() }
+func (b *lazyBuffer) Len() int { return b.part.Size }
 func (b *lazyBuffer) Ref()     { b.references.Add(1) }
 
 func (b *lazyBuffer) ReadOnlyData() []byte {
-	if b.Buffer == nil {
-		encoded, _ := codec{}.Marshal(b.part) // a page always has an encoding
+	if b.Buffer != nil {
+		return b.Buffer.ReadOnlyData()
+	}
+	loaded, err := b.part.Load()
+	if prefix, ok := loaded.([]byte); ok {
+		b.Buffer = mem.SliceBuffer(prefix)
+	} else if err == nil && encodedSize(loaded, protobuf.MarshalOptions{}) == b.part.Size {
+		encoded, _ := codec{}.Marshal(loaded) // only invalid strings fail, and parts have none
 		b.Buffer = encoded[0]
+	} else {
+		// The message's length was sent, and a buffer can't fail. A reset would come too late to
+		// keep the filling from the client.
+		b.call.s.Metrics.ConnectionsCut.Inc()
+		b.call.conn.client.Close()
+		b.Buffer = make(mem.SliceBuffer, b.part.Size)
 	}
 	return b.Buffer.ReadOnlyData()
 }

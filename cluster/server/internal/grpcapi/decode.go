@@ -99,8 +99,9 @@ func (c *callState) decode(b []byte, into any) error {
 	message := into.(protobuf.Message)
 	// A shorter message can't exceed decodedBytesMax, since a submessage takes at least two bytes
 	// on the wire.
-	if len(b)/2*submessageBytes > decodedBytesMax {
-		switch cost := decodedBytes(b, message.ProtoReflect().Descriptor(), 1, most); {
+	cost := 0
+	if len(b)/2*submessageBytes > decodedBytesMax || c.method == service.MethodTxn {
+		switch cost = decodedBytes(b, message.ProtoReflect().Descriptor(), 1, most); {
 		case cost > most && c.method == service.MethodTxn:
 			return s.fail(c, s.TxnTooLarge())
 		case cost > most:
@@ -110,6 +111,11 @@ func (c *callState) decode(b []byte, into any) error {
 				return err
 			}
 		}
+	}
+	// A call keeps its only message while it waits. A reservation covers one above the window.
+	if bytes := size + cost; bytes > 1<<10 && cost <= decodedBytesMax && size <= grpcStreamWindowBytes &&
+		!c.mayPause() && !c.method.IsPublic() && !c.hold.Grow(int64(bytes)) {
+		return s.fail(c, service.QuotaFull(c.hold.Quota))
 	}
 	return decodeError(unmarshalOptions.Unmarshal(b, message))
 }

@@ -42,6 +42,13 @@ func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluste
 		s.Metrics.CountFailure(service.FailInvalid)
 		return cluster.Reply{}, etcd.Invalid(s.withLongKeysAdvice(c, err))
 	}
+	if call := callOf(ctx); call.method == service.MethodKeepAlive { // each renewal has a goroutine
+		renewal := admission.Hold{Quota: s.Calls, Urgent: true}
+		defer renewal.Close()
+		if !renewal.Grow(callBytes / 2) {
+			return cluster.Reply{}, s.fail(ctx, service.QuotaFull(s.Calls))
+		}
+	}
 	return s.execute(ctx, c, bytes)
 }
 
@@ -96,6 +103,9 @@ func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 	}
 	return nil
 }
+
+// HeldKeysMax lets the keys of one response take the part of the budget that reservations share.
+func (n etcdNode) HeldKeysMax() int { return int(n.s.Leaving.Limit / 2 / PageKeyBytes) }
 
 // ReserveEvents waits without a timeout, since a refused watcher would only reconnect and ask for
 // the same events.

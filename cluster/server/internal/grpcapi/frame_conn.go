@@ -60,10 +60,13 @@ type frameConn struct {
 	callsOpened atomic.Int64
 	receiving   atomic.Int64 // calls whose handlers have not finished receiving
 	hasResets   atomic.Bool
+	uncounted   atomic.Int64 // the elements of streams that are nil
+	// uncountedEnded has capacity 1, and signals that uncounted has fallen.
+	uncountedEnded chan struct{}
 
 	mu sync.Mutex
-	// The keys of receivers and senders are HTTP/2 stream ids, so the limit on streams bounds both
-	// maps.
+	// The keys of these maps are HTTP/2 stream ids, so the limit on streams bounds them.
+	streams   map[uint32]*callState // all that are open; nil for one that no quota counts
 	receivers map[uint32]*callState // calls that did not arrive in one frame, while they receive
 	senders   map[uint32]*sender
 	// lastReset is the one stream that the client has reset and gRPC may not have canceled yet.
@@ -124,6 +127,7 @@ func (c frameCredentials) ServerHandshake(raw net.Conn) (conn net.Conn, info cre
 	f := &frameConn{
 		Conn: conn, client: raw.(*admission.Connection), in: bufio.NewReaderSize(conn, idleReadBufferBytes),
 		unread: len(http2.ClientPreface), receivers: map[uint32]*callState{}, senders: map[uint32]*sender{},
+		streams: map[uint32]*callState{}, uncountedEnded: make(chan struct{}, 1),
 	}
 	return f, frameAuthInfo{info, f}, nil
 }
@@ -196,7 +200,7 @@ func (f *frameConn) readFrame(p []byte) (int, error) {
 		if f.unread -= n; f.unread == 0 && f.header.kind() == http2.FrameRSTStream && stream <= f.lastOpened {
 			f.mu.Lock()
 			f.lastReset = stream
-			f.senders[stream].close()
+			f.closeStream(stream)
 			f.mu.Unlock()
 		}
 	} else if f.filled += copy(f.header[f.filled:], p[:n]); f.filled == frameHeaderBytes {
@@ -220,6 +224,7 @@ func (f *frameConn) handleHeader(h *frameHeader) {
 	switch h.kind() {
 	case http2.FrameHeaders:
 		f.lastOpened = h.stream()
+		f.awaitRefusals()
 	case http2.FrameData:
 		if c := f.receiver(h.stream()); c != nil {
 			size := min(f.unread, frameBytesMax)
@@ -308,11 +313,10 @@ func (f *frameConn) countWritten() {
 	for i := range f.written {
 		h := &f.written[i]
 		switch s := f.senders[h.stream()]; {
-		case s == nil:
-		case h.kind() == http2.FrameData:
-			s.countSent(h.length())
 		case h.kind() == http2.FrameRSTStream, h.kind() == http2.FrameHeaders && h.has(http2.FlagHeadersEndStream):
-			s.close()
+			f.closeStream(h.stream())
+		case s != nil && h.kind() == http2.FrameData:
+			s.countSent(h.length())
 		}
 	}
 }
@@ -375,6 +379,9 @@ func (f *frameConn) Close() error {
 	f.closed = true
 	if f.idleTimer != nil {
 		f.idleTimer.Stop() // it would keep the buffers in memory
+	}
+	for id := range f.streams {
+		f.closeStream(id)
 	}
 	for _, s := range f.senders {
 		s.close()

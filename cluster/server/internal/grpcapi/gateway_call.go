@@ -36,7 +36,8 @@ type GatewayMessages interface {
 	Receive(protobuf.Message) error
 	// ReleaseRequest frees the memory that is reserved for the request.
 	ReleaseRequest()
-	// Send sends a protobuf message or an *etcd.Page, whose size as protobuf is given.
+	// Send sends a protobuf message, an *etcd.Page or a *parts.Response. size is its size as
+	// protobuf.
 	Send(ctx context.Context, message any, size int) error
 }
 
@@ -80,6 +81,8 @@ func (s *Server) Invoke(ctx context.Context, g GatewayCall) error {
 		s:       s, method: k, transport: service.OverEtcd, began: time.Now(), headers: g.Headers,
 		gateway: &g, etcdMetrics: s.Metrics.Etcd.Method(k, g.FullMethod),
 	}
+	s.InitHold(&c.hold, k)
+	defer c.hold.Close()
 	c.etcdMetrics.CountStarted()
 	err := s.authorizeCall(c, c)
 	if err == nil {
@@ -151,5 +154,8 @@ func (g gatewayStream) RecvMsg(message any) error {
 }
 
 func (g gatewayStream) SendMsg(message any) error {
+	if err := g.call.holdResponse(message); err != nil {
+		return err
+	}
 	return g.call.gateway.Messages.Send(g.call, message, g.call.measure(message))
 }

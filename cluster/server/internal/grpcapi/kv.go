@@ -108,7 +108,12 @@ func (s *Server) execute(ctx context.Context, command *kv.Command, bytes int) (c
 	if s.Access != nil && service.UsesLease(command, func(uint64) bool { return true }) {
 		g = s.Access.Of(credentialsOf(ctx))
 	}
-	reply, f := s.ExecuteCommand(ctx, callOf(ctx).origin(g), command, bytes)
+	c := callOf(ctx)
+	o := c.origin(g)
+	if c.returnsReads() {
+		o.Hold = &c.hold
+	}
+	reply, f := s.ExecuteCommand(ctx, o, command, bytes)
 	if f != nil {
 		return cluster.Reply{}, s.failOrContext(ctx, f)
 	}

@@ -64,10 +64,13 @@ type pipelineStream interface {
 	SendMsg(any) error
 }
 
-// backlogBytesMin is the unit in which the keys of a pipeline's unsent results (its backlog) count
-// against the budget for responses. A pipeline whose client reads its results stays below one unit,
-// and never takes the budget's lock.
-const backlogBytesMin = 64 << 10
+const (
+	// backlogBytesMin is the unit in which a pipeline's unsent results (its backlog) count against
+	// the budget for responses, so that few results take the budget's lock.
+	backlogBytesMin = 64 << 10
+	// operationBytes and getBytes are the memory of an operation and of a get, without keys.
+	operationBytes, getBytes = 512, 64
+)
 
 // pipeline is one stream of pipelined operations. The handler's goroutine writes results, a second
 // goroutine reads requests, and the node's goroutine only appends to answered. An operation is in
@@ -98,8 +101,8 @@ type pipeline struct {
 	readerPanicked  bool
 	handlerReturned bool // no more results can be sent
 
-	// The keys of answered gets stay in memory until their results are sent. From backlogBytesMin
-	// on they are charged to the budget for responses.
+	// Answered operations and the keys of gets stay in memory until their results are sent. From
+	// backlogBytesMin on they are charged to the budget for responses.
 	backlogBytes int
 	backlog      admission.Claim
 
@@ -401,7 +404,9 @@ func (p *pipeline) queueResult(o *operation) {
 	p.s.Admission.Bytes().Release(int64(o.bytes))
 	p.mu.Lock()
 	if o.gets != nil {
-		p.addBacklog(o.bytes)
+		p.addBacklog(o.bytes + len(o.gets)*getBytes)
+	} else {
+		p.addBacklog(operationBytes)
 	}
 	p.answered = append(p.answered, o)
 	first := len(p.answered) == 1

@@ -39,13 +39,13 @@ func (p *pipeline) sendAnswered() error {
 
 // responseBatch packs results into response messages.
 type responseBatch struct {
-	p        *pipeline
-	message  *pipelineResponse
-	now      time.Time
-	accepted int // the current message's part of pipeline.accepted
-	bytes    int // the current message's part of pipeline.bytes
-	keyBytes int // the current message's part of pipeline.backlogBytes
-	sent     int // bytes of values in the current message, for metrics
+	p            *pipeline
+	message      *pipelineResponse
+	now          time.Time
+	accepted     int // the current message's part of pipeline.accepted
+	bytes        int // the current message's part of pipeline.bytes
+	backlogBytes int // the current message's part of pipeline.backlogBytes
+	sent         int // bytes of values in the current message, for metrics
 	// the Reply.Leader for which hint was computed
 	hintedLeader uint64
 	hint         *kvpb.LeaderHint
@@ -62,7 +62,9 @@ func (b *responseBatch) addOperation(o *operation) error {
 		if outcome == nil {
 			s.fillWrite(&r, &o.Reply.Result, o.method)
 		}
-		return b.add(o, &r, outcome, o.bytes)
+		err := b.add(o, &r, outcome, o.bytes)
+		b.backlogBytes += operationBytes
+		return err
 	}
 	for i, g := range o.gets {
 		o.gets[i].key = nil // it stops counting as backlog when its message is sent
@@ -73,7 +75,7 @@ func (b *responseBatch) addOperation(o *operation) error {
 		if err := b.add(o, &r, f, len(g.key)); err != nil {
 			return err
 		}
-		b.keyBytes += len(g.key)
+		b.backlogBytes += len(g.key) + getBytes
 	}
 	return nil
 }
@@ -173,9 +175,9 @@ func (b *responseBatch) send() error {
 	p.operations -= count
 	p.bytes -= b.bytes
 	p.accepted -= b.accepted
-	p.addBacklog(-b.keyBytes)
+	p.addBacklog(-b.backlogBytes)
 	p.mu.Unlock()
 	signal(p.capacityFreed)
-	b.accepted, b.bytes, b.keyBytes, b.sent = 0, 0, 0, 0
+	b.accepted, b.bytes, b.backlogBytes, b.sent = 0, 0, 0, 0
 	return err
 }

@@ -53,7 +53,7 @@ func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[
 		return err
 	}
 	r.BytesMax = 0 // service.List divides the range into pages
-	l, caller := s.NewList(r, callOf(ctx).pin), s.newCaller(ctx)
+	l, caller := s.NewList(r, &callOf(ctx).hold, callOf(ctx).pin), s.newCaller(ctx)
 	for {
 		page, last, f := l.Next()
 		if f != nil {

@@ -9,6 +9,7 @@ import (
 	protobuf "google.golang.org/protobuf/proto"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/internal/parts"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"google.golang.org/grpc"
@@ -31,15 +32,30 @@ type sender struct {
 	// timed is true while the client can be evicted for reading too slowly. When unsent reaches 0,
 	// it is cleared and the claim is released.
 	timed bool
-	// pageBytes is the reservation of a lazily encoded etcd.Page, and 0 for other responses.
-	// pageRevision is the revision at which that page was read.
-	pageBytes    int64
-	pageRevision uint64
+	// inParts is the message that is being sent if it is in parts, and partsBytes its reservation.
+	inParts    *parts.Response
+	partsBytes int64
 }
 
-// PageKeyBytes is the memory that a range of etcd's API needs for each key: a kv.KeyValue, and its
-// share of a lazyBuffer.
+// PageKeyBytes is the memory that a response in parts needs for each key: a kv.KeyValue, and its
+// share of a part.
 const PageKeyBytes = 128
+
+// PartsBytes returns the memory that a response in parts needs while it is sent: for its keys, and
+// for two parts, which one frame may span.
+func PartsBytes(r *parts.Response) int64 {
+	_, size := r.Encoding()
+	return int64(r.Keys*PageKeyBytes + min(size, 2*r.LargestPart()))
+}
+
+// OrphanedBytes returns how many of the unsent bytes of a response in parts may be values that only
+// it keeps in memory. They are the store's until their revision is compacted.
+func (s *Server) OrphanedBytes(r *parts.Response, unsent int) int64 {
+	if r == nil || s.Backend.Machine().Compacted() <= r.Revision {
+		return 0
+	}
+	return int64(max(0, min(unsent, r.HeldValueBytes)))
+}
 
 // unclaimedBytesMax is how many unsent bytes of small messages a stream may have outside the
 // budget. It is below the 64 KiB at which gRPC blocks a send, so a send blocks only when the budget
@@ -92,14 +108,13 @@ func (s *sender) countSent(bytes int) {
 	}
 	if s.timed = s.unsent > 0; !s.timed {
 		s.claim.Release(0)
+		s.inParts = nil
 		signal(s.sent)
 		return
 	}
 	s.claim.Progress(bytes, 0, true)
-	// The store keeps a page's values in its own memory until their revision is compacted. After
-	// that the page may be all that keeps its unsent values alive.
-	if s.pageBytes > 0 && s.call.s.Backend.Machine().Compacted() > s.pageRevision {
-		s.claim.Resize(admission.Size{Own: s.pageBytes + int64(s.unsent)})
+	if orphaned := s.call.s.OrphanedBytes(s.inParts, s.unsent); orphaned > 0 {
+		s.claim.Resize(admission.Size{Own: s.partsBytes + orphaned})
 	}
 }
 
@@ -113,7 +128,10 @@ func (c *callState) leaving() *admission.Claim {
 
 // pin reserves bytes of the budget for responses until the call ends. It returns false if they are
 // not granted within Options.RequestTimeout.
-func (c *callState) pin(bytes int64) bool { return c.leaving().Pin(c, bytes, c.s.RequestTimeout) }
+func (c *callState) pin(bytes int64) bool {
+	c.pinned = c.leaving().Pin(c, bytes, c.s.RequestTimeout)
+	return c.pinned
+}
 
 // finishSending is called when the handler returns. From then on the client can be evicted for
 // reading the unsent rest too slowly, so that a client that does not read can't keep the stream
@@ -130,7 +148,9 @@ func (c *callState) finishSending() {
 // prepareResponse returns what gRPC is to send for the response of a unary call.
 func (c *callState) prepareResponse(message any) (any, error) {
 	size := c.measure(message)
-	if size <= admission.SmallBytesMax && c.out == nil {
+	// Small responses that no one reads would keep their calls' quota. While that is short they get
+	// a sender too, by which their clients are evicted.
+	if isSmall(message, size) && c.out == nil && !c.s.Calls.IsHalfUsed() {
 		return message, nil
 	}
 	return c.sender().encode(message, size)
@@ -142,7 +162,7 @@ func (s *sender) send(stream grpc.ServerStream, message any) error {
 	c := s.call
 	size := c.measure(message)
 	c.conn.mu.Lock()
-	if size <= admission.SmallBytesMax && s.unsent < unclaimedBytesMax {
+	if isSmall(message, size) && s.unsent < unclaimedBytesMax {
 		s.unsent += messagePrefixBytes + size
 		c.conn.mu.Unlock()
 		return stream.SendMsg(message)
@@ -161,6 +181,53 @@ func (s *sender) send(stream grpc.ServerStream, message any) error {
 	return err
 }
 
+// returnsReads reports whether the call may write, and respond with any number of keys.
+func (c *callState) returnsReads() bool {
+	return c.method == service.MethodTxn || c.method == service.MethodDelete
+}
+
+// IsRead reports whether a response is that of a unary call without effect. Only such a call gives
+// up waiting for memory. A write has taken effect already, and the client of a refused stream would
+// only open it again.
+func IsRead(m service.Method, message any) bool {
+	r, _ := message.(*parts.Response)
+	return m == service.MethodGet || m == service.MethodRange || m == service.MethodElectionLeader ||
+		r != nil && r.ReadOnly
+}
+
+// isSmall reports whether a message of that size needs no reservation.
+func isSmall(message any, size int) bool {
+	_, inParts := message.(*parts.Response)
+	return size <= admission.SmallBytesMax && !inParts
+}
+
+// holdResponse counts the keys of a response against the call's quota, since it may have to wait
+// for the budget. It returns an error if they don't fit and the call can be refused.
+func (c *callState) holdResponse(message any) error {
+	var bytes int
+	switch r := message.(type) {
+	case *parts.Response:
+		bytes = r.Keys * PageKeyBytes
+	case *etcd.Page:
+		keys, _ := r.Retains()
+		bytes = keys * PageKeyBytes
+	case *etcdpb.LeaseLeasesResponse:
+		bytes = len(r.Leases) * PageKeyBytes / 2
+	case *kvpb.RangeResponse:
+		bytes = len(r.Items) * service.KeyBytes
+	case *kvpb.ListLeasesResponse:
+		bytes = service.LeasesBytes(r)
+	}
+	if c.pinned || c.method == service.MethodWatches || c.hold.Cover(int64(bytes)) {
+		return nil
+	}
+	if c.returnsReads() && !IsRead(c.method, message) { // it has taken effect
+		c.hold.Add(int64(bytes))
+		return nil
+	}
+	return c.s.fail(c, service.QuotaFull(c.hold.Quota))
+}
+
 // measure returns the size of a message's encoding. For a response of etcd's API it also adds the
 // bytes of its values to the metrics.
 func (c *callState) measure(message any) int {
@@ -176,25 +243,23 @@ func (c *callState) measure(message any) int {
 // the client can be evicted for reading too slowly.
 func (s *sender) encode(message any, size int) (encoded mem.BufferSlice, err error) {
 	c := s.call
-	// Only a read gives up waiting for memory. A write has taken effect already, and the client of
-	// a refused stream would only open it again.
 	var timeout time.Duration
 	refusal := service.FailUnknown
-	if c.method == service.MethodGet || c.method == service.MethodRange || c.method == service.MethodElectionLeader {
+	if IsRead(c.method, message) {
 		timeout, refusal = c.s.RequestTimeout, service.BudgetFull(c.s.Leaving)
 	}
 	if size > math.MaxInt32 && timeout > 0 {
 		return nil, status.Error(codes.ResourceExhausted,
 			"etcdserver: the response exceeds gRPC's 2 GiB: set a limit, or use RangeStream")
 	}
-	memory, pageBytes, revision := admission.Size{Own: int64(size)}, int64(0), uint64(0)
+	if err := c.holdResponse(message); err != nil {
+		return nil, err
+	}
+	memory := admission.Size{Own: int64(size)}
 	events := takeEvents(message, &memory)
-	if page, ok := message.(*etcd.Page); ok && c.method == service.MethodRange {
-		var keys, largest int
-		keys, revision = page.Retains()
-		encoded, largest = encodeLazily(page)
-		pageBytes = int64(keys*PageKeyBytes + min(size, 2*largest)) // a frame may span two parts
-		memory.Own = pageBytes
+	inParts, _ := message.(*parts.Response)
+	if inParts != nil {
+		memory.Own = PartsBytes(inParts)
 	}
 	if !c.method.IsLongLived() {
 		s.claim.EndPin(memory)
@@ -202,10 +267,10 @@ func (s *sender) encode(message any, size int) (encoded mem.BufferSlice, err err
 	if size > math.MaxInt32 || !s.claim.Reserve(c, memory, timeout) {
 		return nil, c.s.failOrContext(c, refusal)
 	}
-	if pageBytes == 0 {
-		if encoded, err = (codec{}).Marshal(message); err != nil {
-			return nil, err
-		}
+	if inParts != nil {
+		encoded = c.encodeLazily(inParts)
+	} else if encoded, err = (codec{}).Marshal(message); err != nil {
+		return nil, err
 	}
 	if events != nil { // protobuf merges concatenated messages
 		encoded = append(encoded, mem.SliceBuffer(s.claim.EncodeShared(func() []byte {
@@ -216,7 +281,7 @@ func (s *sender) encode(message any, size int) (encoded mem.BufferSlice, err err
 	c.conn.mu.Lock()
 	defer c.conn.mu.Unlock()
 	s.unsent += messagePrefixBytes + size
-	s.timed, s.pageBytes, s.pageRevision = true, pageBytes, revision
+	s.timed, s.inParts, s.partsBytes = true, inParts, memory.Own
 	s.claim.Progress(0, 0, true)
 	return encoded, nil
 }

@@ -53,6 +53,7 @@ type exchange struct {
 	status        int                 // 0 until the response's header is written
 	bytesIn       int                 // bytes of keys and values, for metrics
 	bytesOut      int                 // bytes of values, for metrics
+	hold          admission.Hold      // for the keys of a response; the limit on connections covers the rest
 	download      *admission.Transfer // nil until the response needs a part of the budget
 }
 
@@ -92,7 +93,7 @@ func (x *exchange) finish() {
 	if x.download != nil {
 		x.download.Close()
 	}
-	if x.hasEntered {
+	if x.hold.Close(); x.hasEntered {
 		x.s.Gate.Leave()
 	}
 	m := x.s.Metrics

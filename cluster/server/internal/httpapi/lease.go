@@ -113,6 +113,10 @@ func (x *exchange) serveListLeases() {
 	if !x.check(f) {
 		return
 	}
+	if !x.hold.Cover(int64(service.LeasesBytes(page))) {
+		x.fail(service.QuotaFull(x.hold.Quota))
+		return
+	}
 	size := 2*objectBytesMax + len(page.Leases)*elementBytesMax // twice, to allow for "next"
 	for _, one := range page.Details {
 		size += leaseBytesMax(one)

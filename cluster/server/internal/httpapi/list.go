@@ -84,7 +84,7 @@ func (x *exchange) serveList() {
 		return
 	}
 	l := &listReader{x: x, base64: q.base64}
-	l.list = x.s.NewList(q.r, l.pinKeys)
+	l.list = x.s.NewList(q.r, &x.hold, l.pinKeys)
 	page, last, f := l.nextPage(x.s.RequestTimeout)
 	if !x.check(f) {
 		return

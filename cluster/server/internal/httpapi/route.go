@@ -111,7 +111,8 @@ func (x *exchange) dispatch() {
 	}
 	for _, r := range matched {
 		if r.verb == x.r.Method {
-			x.Method, x.pathID = r.method, id
+			x.Method, x.pathID, x.Hold = r.method, id, &x.hold
+			x.s.InitHold(x.Hold, x.Method)
 			if x.enter() && (r.hasKeys || x.authorize(nil) && x.checkOrigin()) {
 				r.serve(x)
 			}

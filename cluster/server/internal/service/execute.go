@@ -26,7 +26,9 @@ func (s *Service) Execute(ctx context.Context, o Origin, c *Call, bytes int) (cl
 	}
 	c.Kind, c.NoForward, c.WaitForLeader = Write, s.RedirectsWrites(o.Transport), o.WaitForLeader
 	reply := c.submit(ctx)
-	f = FailureOf(&reply)
+	if f = FailureOf(&reply); reply.Txn != nil && o.Hold != nil {
+		s.holdReads(o.Hold, &reply)
+	}
 	// A result does not carry the oldest readable revision, so this node's is reported. It may lag
 	// a little behind the leader's.
 	switch reply.Result.Status {

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/internal/lib/pace"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -17,14 +18,17 @@ type List struct {
 	revision uint64 // at which all keys are read; 0 before the first read
 	count    uint64 // keys in the entire range
 	pin      func(bytes int64) bool
+	pinned   bool
+	hold     *admission.Hold
 	pacer    *pace.Pacer
 }
 
 // NewList starts a list. If it must read many keys at once, it calls pin to reserve their memory
-// until the response ends.
-func (s *Service) NewList(r kv.Range, pin func(bytes int64) bool) *List {
+// until the response ends. Otherwise they count against the call's hold.
+func (s *Service) NewList(r kv.Range, hold *admission.Hold, pin func(bytes int64) bool) *List {
 	return &List{
-		s: s, remaining: r, limited: r.Limit > 0, more: true, pin: pin, pacer: pace.Begin(s.Backend.Machine().Revision),
+		s: s, remaining: r, limited: r.Limit > 0, more: true, pin: pin, hold: hold,
+		pacer: pace.Begin(s.Backend.Machine().Revision),
 	}
 }
 
@@ -66,6 +70,9 @@ func (l *List) readPart() *Failure {
 	if f != nil {
 		return f
 	}
+	if !l.pinned && !l.hold.Cover(int64(len(result.Items)*KeyBytes)) {
+		return QuotaFull(l.hold.Quota)
+	}
 	if first {
 		l.revision, l.count = result.Revision, result.Count
 		l.remaining.Revision = result.Revision
@@ -101,6 +108,7 @@ func (l *List) firstPartKeys() int {
 	if wanted > ListedKeysMax || !l.pin(l.s.LookupBytes(int(wanted))) {
 		return ListPartKeys
 	}
+	l.pinned = true
 	return int(wanted)
 }
 

@@ -57,7 +57,7 @@ const (
 	allKeys                // it concerns all keys, so a grant for a prefix is not enough
 	readsFirst             // it may begin with a linearizable read
 	traced                 // a unary gRPC call gets a span
-	urgent                 // it does not wait at the gate: it frees resources, or operators need it
+	urgent                 // it needs no turn and may exceed its quota: leases or operators need it
 )
 
 // public is the role of methods that reveal nothing about keys, and need no credentials.
@@ -85,7 +85,7 @@ var methods = [methodCount]struct {
 	MethodLimits:       {"limits", access.Admin, traced | allKeys | readsFirst, "KV/Limits", ""},
 	MethodWatch:        {"watch", access.Read, longLived, "KV/Watch", ""},
 	MethodGrantLease:   {"grant_lease", access.Write, traced, "Lease/Grant", "Lease/LeaseGrant"},
-	MethodKeepAlive:    {"keep_alive", access.Write, longLived, "Lease/KeepAlive", "Lease/LeaseKeepAlive"},
+	MethodKeepAlive:    {"keep_alive", access.Write, longLived | urgent, "Lease/KeepAlive", "Lease/LeaseKeepAlive"},
 	MethodRevokeLease:  {"revoke_lease", access.Write, traced | readsFirst | urgent, "Lease/Revoke", "Lease/LeaseRevoke"},
 	MethodGetLease:     {"get_lease", access.Read, traced | readsFirst, "Lease/Get", "Lease/LeaseTimeToLive"},
 	MethodListLeases:   {"list_leases", access.Read, traced | allKeys | readsFirst, "Lease/List", "Lease/LeaseLeases"},
@@ -95,9 +95,9 @@ var methods = [methodCount]struct {
 	MethodTransferLeader: {"transfer_leader", access.Admin, urgent, "Cluster/TransferLeader", "Maintenance/MoveLeader"},
 	MethodChangeMember: {"change_member", access.Admin, urgent, "Cluster/ChangeMember",
 		"Cluster/MemberAdd Cluster/MemberRemove Cluster/MemberPromote Cluster/MemberUpdate"},
-	MethodBackup: {"backup", access.Admin, longLived | allKeys, "Cluster/Backup",
+	MethodBackup: {"backup", access.Admin, longLived | allKeys | urgent, "Cluster/Backup",
 		"Maintenance/Snapshot Maintenance/Hash Maintenance/HashKV"},
-	MethodPipeline:     {"pipeline", access.Read, longLived, "KV/Pipeline", ""},
+	MethodPipeline:     {"pipeline", access.Read, longLived | urgent, "KV/Pipeline", ""},
 	MethodWatches:      {"watches", access.Read, longLived, "", "Watch/Watch"},
 	MethodAuthenticate: {"authenticate", public, 0, "", "Auth/Authenticate Auth/AuthStatus"},
 

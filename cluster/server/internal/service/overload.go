@@ -4,7 +4,10 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/internal/kvconvert"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
 // FailBusy refuses a call that has waited too long for its turn.
@@ -22,4 +25,46 @@ func (s *Service) Enter(ctx context.Context) *Failure {
 		return FailBusy
 	}
 	return nil
+}
+
+// InitHold prepares the hold of a call. Calls that may last have a quota of their own, so that they
+// can't crowd out short ones.
+func (s *Service) InitHold(h *admission.Hold, m Method) {
+	h.Quota = s.Calls
+	if m.IsLongLived() && m != MethodList {
+		h.Quota = s.Streams
+	}
+	h.Urgent = methods[m].flags&urgent != 0
+}
+
+// QuotaFull refuses a call that does not fit into a quota.
+func QuotaFull(q *admission.Quota) *Failure { return FailOverloaded.WithDetail(quotaDetail(q)) }
+
+func quotaDetail(q *admission.Quota) string {
+	return fmt.Sprintf("%s hold their limit of %d bytes (a part of memory-limit)", q.Holders, q.Limit)
+}
+
+// KeyBytes is the memory that a response needs for each key that it refers to: a kv.KeyValue and
+// its form in protobuf.
+const KeyBytes = 256
+
+// LeasesBytes estimates the memory of a page of leases.
+func LeasesBytes(page *kvpb.ListLeasesResponse) int {
+	bytes := 8 * len(page.Leases)
+	for _, one := range page.Details {
+		bytes += KeyBytes + 24*len(one.Keys)
+	}
+	return bytes
+}
+
+// holdReads drops what an applied transaction has read if the call's quota can't hold that. The
+// response then says so or, in etcd's API, reads it from the history once there is memory.
+func (s *Service) holdReads(h *admission.Hold, reply *cluster.Reply) {
+	keys, bytes := kvconvert.TxnResponseSize(reply.Txn)
+	if s.Backend.Status().Role.State == cluster.Leader {
+		bytes = 0 // they are the store's, and no copy from another node
+	}
+	if !h.Cover(int64(keys*KeyBytes + bytes)) {
+		reply.Txn = nil
+	}
 }

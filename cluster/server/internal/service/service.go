@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"math"
 	"sync"
 	"time"
 
@@ -33,6 +34,9 @@ type Service struct {
 	// checks. It is separate so that unauthenticated callers can't cause the eviction of clients on
 	// the access list.
 	Arriving, Leaving, Anonymous *admission.Budget
+	// Calls bounds the memory of the calls in progress themselves, and Streams that of watches and
+	// of calls that may last, such as those that wait for a lock.
+	Calls, Streams *admission.Quota
 }
 
 // New returns a Service for valid options that have their defaults. It fails if one of its metrics
@@ -56,12 +60,18 @@ func New(o Options) (*Service, error) {
 	s.Arriving = admission.NewBudget("unfinished requests", o.ReceivingBytesMax, o.BodyTimeout, grace)
 	s.Anonymous = admission.NewBudget("calls without a token", o.ReceivingBytesMax, o.BodyTimeout, grace)
 	s.Leaving = admission.NewBudget("unsent responses", o.SendingBytesMax, o.BodyTimeout, grace)
+	memory := cmp.Or(o.MemoryLimit, math.MaxInt64/2)
+	s.Calls = &admission.Quota{Holders: "the calls in progress", Limit: memory / 16, Gate: s.Gate}
+	s.Streams = &admission.Quota{Holders: "watches and other long calls", Limit: memory / 12}
 	s.Admission.AllowLongKeys(s.MayHoldLongKeys)
 	s.Log = newRequestLog(o.Logger, s.NodeID, time.Now())
 	s.Watches.init(s)
 	if o.Registerer != nil {
 		err = cmp.Or(o.Registerer.Register(&s.Watches), o.Registerer.Register(
-			admission.Collector{"arriving": s.Arriving, "anonymous": s.Anonymous, "leaving": s.Leaving}))
+			admission.Collector{
+				"arriving": s.Arriving, "anonymous": s.Anonymous, "leaving": s.Leaving, "calls": s.Calls,
+				"streams": s.Streams,
+			}))
 	}
 	return s, cmp.Or(err, s.registerEtcdMetrics())
 }
@@ -93,6 +103,16 @@ func (s *Service) RefusesReads() bool {
 func CountHeaders(header map[string][]string) (n int) {
 	for _, values := range header {
 		n += len(values)
+	}
+	return n
+}
+
+// HeaderBytes estimates the memory of headers.
+func HeaderBytes(header map[string][]string) (n int64) {
+	for name, values := range header {
+		for _, v := range values {
+			n += int64(len(name) + len(v))
+		}
 	}
 	return n
 }

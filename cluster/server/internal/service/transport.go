@@ -2,6 +2,7 @@ package service
 
 import (
 	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
 )
@@ -46,4 +47,6 @@ type Origin struct {
 	RequestID   string // may be empty, except on HTTP
 	// WaitForLeader becomes Request.WaitForLeader of the operation's writes and read barriers.
 	WaitForLeader bool
+	// Hold takes the memory of what a transaction has read. If it is nil, that is not counted.
+	Hold *admission.Hold
 }

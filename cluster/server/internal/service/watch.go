@@ -11,6 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/prometheus/client_golang/prometheus"
@@ -34,6 +35,7 @@ type Watch struct {
 	ctx     context.Context // ends with the client's context, or with a *watchEndError as its cause
 	cancel  context.CancelCauseFunc
 	Watcher Watcher
+	hold    admission.Hold
 
 	caller        *access.Caller // nil without an access list; guarded by WatchRegistry.mu
 	key, rangeEnd []byte
@@ -41,6 +43,10 @@ type Watch struct {
 	sent          atomic.Uint64 // all changes up to this revision are sent or being sent
 	isBehind      atomic.Bool   // the client has not received the last batch yet
 }
+
+// watchBytes is the memory of a watch apart from its keys: a stack, its state in several layers, and
+// a small batch.
+const watchBytes = 8 << 10
 
 // watchEndError is the cause with which the server cancels a watch.
 type watchEndError struct{ failure *Failure }
@@ -126,6 +132,9 @@ func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller,
 		return nil, nil, Invalid("a watch without puts and deletes reports nothing")
 	}
 	w := &Watch{s: s, caller: caller, key: r.Key, rangeEnd: r.End, from: r.From}
+	if s.InitHold(&w.hold, MethodWatch); !w.hold.Grow(watchBytes + 2*int64(len(r.Key)+len(r.End))) {
+		return nil, nil, Failures[outcome.ReasonWatchersFull].WithDetail(quotaDetail(w.hold.Quota))
+	}
 	w.ctx, w.cancel = context.WithCancelCause(ctx)
 	if r.From > 0 {
 		w.sent.Store(r.From - 1)
@@ -178,6 +187,7 @@ func (w *WatchRegistry) add(one *Watch) {
 // Close ends the watch and removes it from the registry.
 func (w *Watch) Close() {
 	w.cancel(nil)
+	w.hold.Close()
 	if w.Watcher != nil {
 		w.Watcher.Close()
 	}

@@ -1,0 +1,33 @@
+package etcdhttp
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+)
+
+// streamBytes estimates the memory of a stream of HTTP/2 besides its headers: its stack, and the
+// buffers of a small request and response.
+const streamBytes = 32 << 10
+
+// holdStream counts a stream of HTTP/2 against a quota, until its response has left. It returns
+// false if it has refused the stream. With HTTP/1.1 the limit on connections bounds the requests.
+func (s *server) holdStream(w http.ResponseWriter, r *http.Request) bool {
+	if r.ProtoMajor != 2 {
+		return true
+	}
+	route, _ := routeOf(r.URL.Path)
+	hold := new(admission.Hold)
+	s.InitHold(hold, service.MethodOf(route.fullMethod))
+	if hold.Grow(streamBytes + int64(len(r.RequestURI)) + service.HeaderBytes(r.Header)) {
+		context.AfterFunc(r.Context(), hold.Close)
+		return true
+	}
+	// The refusal has no body, since a client could hold that up by flow control.
+	s.Metrics.CountFailure(service.FailOverloaded)
+	w.Header().Set("Retry-After", "1")
+	w.WriteHeader(http.StatusTooManyRequests)
+	return false
+}
