@@ -92,7 +92,7 @@ func TestAnEvaluationFindsTheResponseOfTheStore(t *testing.T) {
 			}
 			result := n.apply(c)
 			e := txnEvaluator{service: &service{node: n}, ctx: t.Context(), before: before, after: result.Revision}
-			got, err := e.evaluateTxn(c.Txn)
+			got, err := e.evaluateTxn(c.Txn, nil)
 			require.Equal(t, result.Status == kv.OK, err == nil, err)
 			if err == nil {
 				require.Equal(t, new(responseBuilder).txn(q, n.machine.TxnResponses()[0]).String(),
@@ -127,7 +127,7 @@ func TestAnEvaluationReservesMemoryOnce(t *testing.T) {
 			Then: slices.Repeat([]kv.Op{
 				{Kind: kv.OpRange, Range: &kv.Range{Key: []byte("k"), End: []byte("l"), Limit: limit}},
 			}, 3),
-		})
+		}, nil)
 		require.NoError(t, err)
 		require.Equal(t, want, n.reservations, "three ranges of %d keys", limit)
 	}
@@ -148,10 +148,10 @@ var compareAll = kv.Compare{Key: []byte("k"), End: []byte("l"), Relation: kv.Gre
 func TestComparesShareALimit(t *testing.T) {
 	e := manyKeys(t, 10)
 	e.keysCompared = comparedKeysMax - 20
-	response, err := e.evaluateTxn(&kv.Txn{Compares: []kv.Compare{compareAll, compareAll}})
+	response, err := e.evaluateTxn(&kv.Txn{Compares: []kv.Compare{compareAll, compareAll}}, nil)
 	require.NoError(t, err)
 	require.True(t, response.Succeeded)
-	_, err = e.evaluateTxn(&kv.Txn{Compares: []kv.Compare{compareAll}})
+	_, err = e.evaluateTxn(&kv.Txn{Compares: []kv.Compare{compareAll}}, nil)
 	require.Equal(t, errTxnComparesTooMuch, err)
 }
 
@@ -171,7 +171,7 @@ func BenchmarkCostlyEvaluations(b *testing.B) {
 		b.Run(c.name, func(b *testing.B) {
 			for b.Loop() {
 				e := fresh
-				e.evaluateTxn(&c.txn) // a refusal counts, too
+				e.evaluateTxn(&c.txn, nil) // a refusal counts, too
 			}
 		})
 	}

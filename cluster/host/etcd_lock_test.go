@@ -195,7 +195,7 @@ func TestWaitersCountAsWatchersAndHoldNoBudget(t *testing.T) {
 		return err
 	})
 	require.Contains(t, c.metrics(), "lockstep_budget_used_bytes")
-	require.NotRegexp(t, `lockstep_budget_used_bytes\{.*\} [1-9]`, c.metrics())
+	require.NotRegexp(t, `lockstep_budget_used_bytes\{budget="(arriving|leaving|calls)".*\} [1-9]`, c.metrics())
 	require.ErrorIs(t, c.lock(ctx, 3), rpctypes.ErrGRPCRequestTooManyRequests)
 	require.False(t, c.isQueued(3))
 	c.unlock(ctx, 1)

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/grpcapi"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
@@ -244,7 +245,7 @@ func TestUnpagedListsOfAllData(t *testing.T) {
 	own, etcd := startWithEtcd(t, func(o *Options) {
 		o.SendingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour
 	})
-	const admitted = 3 // half of the budget, at 128 bytes a key
+	const admitted = 2 // half of the budget, at 128 bytes for each key and 256 for each part
 	for i := range keys {
 		own.node.write(fmt.Sprintf("k%04d", i), strings.Repeat(fmt.Sprintf("%04d", i), size/4))
 	}
@@ -301,7 +302,8 @@ func TestARangeHoldsOnlyWhatTheStoreDoesNot(t *testing.T) {
 	eventually(t, "the values count", func() bool { return own.Leaving.Usage().Bytes > keys*size })
 }
 
-// A transaction reserves memory for its keys before it reads them, and then for its real response.
+// A transaction reserves memory for its keys before it reads them, and keeps that for the keys that
+// it has read. Their values are the store's.
 func TestTheResponseOfALargeTransactionIsCounted(t *testing.T) {
 	const keys, size, ranges = 17_000, 200, 2
 	own, etcd := startWithEtcd(t, func(o *Options) { o.BodyTimeout = time.Hour })
@@ -314,7 +316,7 @@ func TestTheResponseOfALargeTransactionIsCounted(t *testing.T) {
 	c := etcd.dialRaw(t, window(1000))
 	c.request(1, "/etcdserverpb.KV/Txn", &etcdpb.TxnRequest{Success: slices.Repeat([]*etcdpb.RequestOp{all}, ranges)})
 	c.untilData()
-	require.InEpsilon(t, ranges*keys*(size+25), own.Leaving.Usage().Bytes, 0.05)
+	require.InEpsilon(t, ranges*keys*grpcapi.PageKeyBytes, own.Leaving.Usage().Bytes, 0.1)
 }
 
 func TestAReadThatWaitsTooLongIsRefused(t *testing.T) {

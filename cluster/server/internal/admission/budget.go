@@ -208,7 +208,7 @@ func (c *Claim) Unpin() {
 func (c *Claim) EndPin(size Size) {
 	c.change(func() {
 		if c.pinned && size.total() <= c.size.total() {
-			c.budget.reserve(c, size, true)
+			c.budget.shrink(c, size)
 		} else if c.pinned {
 			c.pinned, c.held = false, c.size.total()
 		}

@@ -162,6 +162,19 @@ func (l *ledger) reserve(c *Claim, size Size, force bool) {
 	}
 }
 
+// shrink lowers a claim's reservation. If the new one would have to wait, the claim stays in its
+// size class. Otherwise any number of claims could pass through that class's single reservation of
+// any size, and pile up in a smaller class.
+func (l *ledger) shrink(c *Claim, size Size) {
+	class := c.class
+	l.unreserve(c)
+	c.size = size
+	if c.class, _ = slices.BinarySearch(classBytesMax[:], size.total()); !l.fits(c) {
+		c.class = class
+	}
+	l.grant(c)
+}
+
 // cost returns the bytes that granting the claim's size adds to l.reserved. They exclude shared
 // bytes that another claim has reserved already.
 func (l *ledger) cost(c *Claim) int64 {

@@ -196,10 +196,10 @@ func TestTheLastMessageOfAPinnedClaimIsCounted(t *testing.T) {
 	later := b.transfer(100 << 20)
 	require.True(t, last(smaller, 5<<20).granted)
 	require.True(t, last(larger, 200<<20).waiting)
-	require.Equal(t, Usage{Bytes: 5<<20 + 8<<20, Waiting: 2}, b.Usage())
+	require.Equal(t, Usage{Limit: b.Limit, Bytes: 5<<20 + 8<<20, Waiting: 2}, b.Usage())
 	smaller.Close()
 	require.True(t, larger.granted && later.waiting)
-	require.Equal(t, Usage{Bytes: 200 << 20, Waiting: 1}, b.Usage())
+	require.Equal(t, Usage{Limit: b.Limit, Bytes: 200 << 20, Waiting: 1}, b.Usage())
 }
 
 func TestAClaimAboveTheLimitGoesAloneAndDelaysNoSmallerOne(t *testing.T) {
@@ -221,7 +221,7 @@ func TestSharedBytesCountOnce(t *testing.T) {
 		watchers = append(watchers, b.holder(i).request(Size{Own: 100, Shared: 1 << 20, Key: 7}))
 	}
 	blocker.Close()
-	require.Equal(t, Usage{Bytes: 1<<20 + 500*100}, b.Usage())
+	require.Equal(t, Usage{Limit: b.Limit, Bytes: 1<<20 + 500*100}, b.Usage())
 	for _, w := range watchers {
 		w.Close()
 	}

@@ -52,6 +52,9 @@ func NewServer(api *grpcapi.Server) *http.Server {
 
 // ServeHTTP makes the checks that apply to all requests, and calls the gateway or a page.
 func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if !s.holdStream(w, r) {
+		return
+	}
 	x := &exchange{s: s, w: w, r: r, began: time.Now(), conn: r.Context().Value(connKey{}).(*portmux.Conn)}
 	defer x.finish()
 	if r.ContentLength == 0 {

@@ -105,7 +105,7 @@ func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 }
 
 // HeldKeysMax lets the keys of one response take the part of the budget that reservations share.
-func (n etcdNode) HeldKeysMax() int { return int(n.s.Leaving.Limit / 2 / PageKeyBytes) }
+func (n etcdNode) HeldKeysMax() int { return int(n.s.SendingBytesMax / 2 / PageKeyBytes) }
 
 // ReserveEvents waits without a timeout, since a refused watcher would only reconnect and ask for
 // the same events.

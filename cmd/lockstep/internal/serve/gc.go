@@ -19,17 +19,20 @@ const (
 	garbagePercent = 40
 )
 
+// programBytes is how much of the binary is resident, which Go's runtime does not count.
+const programBytes = 24 << 20
+
 const (
 	gcTuneInterval = time.Second
 	liveHeapMetric = "/gc/heap/live:bytes"
 )
 
 // TuneGC keeps adjusting GOGC to the size of the live heap until ctx is canceled. It also sets Go's
-// soft memory limit to 90% of the node's limit. It does not override the environment variables GOGC
-// and GOMEMLIMIT.
+// soft memory limit to 90% of the node's limit, less the program's own pages. It does not override
+// the environment variables GOGC and GOMEMLIMIT.
 func TuneGC(ctx context.Context, c host.Config) {
 	if c, _, _ := c.WithinMemory(); c.MemoryLimit > 0 && os.Getenv("GOMEMLIMIT") == "" {
-		debug.SetMemoryLimit(int64(c.MemoryLimit) / 10 * 9)
+		debug.SetMemoryLimit(int64(c.MemoryLimit/10*9 - min(programBytes, c.MemoryLimit/10)))
 	}
 	if os.Getenv("GOGC") != "" {
 		return
