@@ -88,6 +88,11 @@ tls:
   # Default: none. Values: PEM file.
   ca: ""
 
+  # Certificate revocation lists of those authorities; a client or peer with a revoked certificate
+  # can't connect.
+  # Default: none. Values: PEM or DER file.
+  crl: ""
+
   # Whether clients must present a certificate (peers always must); on a network, choose required or
   # use an access list.
   # Default: optional. Values: none, optional or required.

@@ -17,7 +17,9 @@
 // # Guarantees
 //
 //   - A node verifies a peer's certificate chain and name before it sends the peer any data.
+//   - A handshake fails if the other side's certificate, or a CA in its chain, is revoked.
 //   - A reload is atomic: a handshake never uses a new certificate with the old authorities.
 //   - If the files are invalid, Load returns an error and the previous ones stay in use.
 //   - TLS sessions are never resumed, so every connection is verified against the current files.
+//     A connection that is already open is not verified again.
 package certificate

@@ -1,6 +1,7 @@
 package certificate
 
 import (
+	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
@@ -8,6 +9,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -22,6 +24,7 @@ type Settings struct {
 	Certificate string // PEM file: the node's certificate, then any intermediates
 	Key         string // PEM file: the certificate's private key
 	Authorities string // PEM file: the CAs for the certificates of nodes and clients
+	Revocations string // optional PEM or DER file: revocation lists that those CAs have signed
 
 	// Clients sets whether clients present certificates: tls.NoClientCert,
 	// tls.VerifyClientCertIfGiven or tls.RequireAndVerifyClientCert.
@@ -29,7 +32,7 @@ type Settings struct {
 	VersionMin uint16 // tls.VersionTLS13 or tls.VersionTLS12
 }
 
-// FileError reports a certificate or key file that can't be used.
+// FileError reports a certificate, key or revocation list that can't be used.
 type FileError struct {
 	File string
 	Err  error
@@ -56,16 +59,26 @@ type Keyring struct {
 
 // loadedKeys is the immutable result of one Load.
 type loadedKeys struct {
-	certificate     tls.Certificate
-	authorities     *x509.CertPool
-	begins, expires time.Time   // the certificate's start, and the earliest expiry in its chain
-	peers, clients  *tls.Config // server configurations
+	certificate    tls.Certificate
+	authorities    *x509.CertPool
+	chain          []*x509.Certificate // from the certificate to one of the authorities
+	revoked        revocations
+	peers, clients *tls.Config // server configurations
 }
 
 // Open reads the files of s. Any error is a *FileError.
 func Open(s Settings) (*Keyring, error) {
 	k := &Keyring{settings: s}
-	return k, k.Load()
+	if err := k.Load(); err != nil {
+		return k, err
+	}
+	// Load accepts a list that revokes the node's own certificate, because the list's other entries
+	// must take effect on a running node.
+	loaded := k.current.Load()
+	if err := loaded.revoked.check(loaded.chain); err != nil {
+		return k, &FileError{s.Certificate, fmt.Errorf("%w in %s: give this node a new certificate", err, s.Revocations)}
+	}
+	return k, nil
 }
 
 // Load reads the files again. Later handshakes use the new contents, and existing connections are
@@ -80,12 +93,12 @@ func (k *Keyring) Load() error {
 	if err != nil {
 		return err
 	}
-	expires, err := s.validateCertificate(certificate, authorities, time.Now())
-	if err != nil {
+	n := &loadedKeys{certificate: certificate, authorities: newPool(authorities)}
+	if n.chain, err = s.validateCertificate(certificate, n.authorities, time.Now()); err != nil {
 		return &FileError{s.Certificate, err}
 	}
-	n := &loadedKeys{
-		certificate: certificate, authorities: authorities, begins: certificate.Leaf.NotBefore, expires: expires,
+	if n.revoked, err = readRevocations(s.Revocations, append(authorities, n.chain[1:]...)); err != nil {
+		return &FileError{s.Revocations, err}
 	}
 	n.peers = s.serverConfig(n, tls.RequireAndVerifyClientCert)
 	n.clients = s.serverConfig(n, s.Clients)
@@ -94,16 +107,16 @@ func (k *Keyring) Load() error {
 }
 
 // readAuthorities reads all certificates of a PEM file.
-func readAuthorities(file string) (*x509.CertPool, error) {
+func readAuthorities(file string) ([]*x509.Certificate, error) {
 	text, err := readFile(file)
 	if err != nil {
 		return nil, err
 	}
-	pool := x509.NewCertPool()
-	if !pool.AppendCertsFromPEM(text) {
+	all := parseCertificates(pemBlocks(text, "CERTIFICATE"))
+	if len(all) == 0 {
 		return nil, errors.New("it holds no certificate in PEM form")
 	}
-	return pool, nil
+	return all, nil
 }
 
 // readPair reads a certificate with its chain, and its key.
@@ -141,44 +154,58 @@ func readFile(file string) ([]byte, error) {
 }
 
 // validateCertificate verifies the node's own certificate as a peer would, so that a bad one fails
-// here instead of being refused by every peer. until is the expiry time of the certificate's chain.
+// here instead of being refused by every peer. It returns the valid chain that lasts longest.
 func (s *Settings) validateCertificate(
 	c tls.Certificate, authorities *x509.CertPool, now time.Time,
-) (until time.Time, err error) {
-	until, misnamed := c.Leaf.NotAfter, checkNodeName(c.Leaf, s.Cluster, s.Node)
+) ([]*x509.Certificate, error) {
+	var longest []*x509.Certificate
+	misnamed, rest := checkNodeName(c.Leaf, s.Cluster, s.Node), parseCertificates(c.Certificate[1:])
 	for _, use := range []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth} {
-		ends, err := verifyChain(c.Leaf, intermediates(c), authorities, use, now)
+		chains, err := verifyChains(c.Leaf, rest, authorities, use, now)
 		if err == nil {
-			until = earlier(until, ends)
+			// If the two uses have different chains, the one that expires first counts.
+			if chain := slices.MaxFunc(chains, compareExpiry); longest == nil || compareExpiry(chain, longest) < 0 {
+				longest = chain
+			}
 			continue
 		}
 		refused := fmt.Errorf("%w; peers would refuse it (a node needs a certificate for servers and clients that an "+
 			"authority in %s signed)", err, s.Authorities)
 		for _, other := range []time.Time{c.Leaf.NotBefore, c.Leaf.NotAfter} {
-			if _, err := verifyChain(c.Leaf, intermediates(c), authorities, use, other); err == nil && misnamed == nil {
-				return until, &ExpiredError{refused}
+			if _, err := verifyChains(c.Leaf, rest, authorities, use, other); err == nil && misnamed == nil {
+				return nil, &ExpiredError{refused}
 			}
 		}
-		return until, refused
+		return nil, refused
 	}
 	if misnamed != nil {
-		return until, fmt.Errorf("%w: give this node its own certificate, or correct its id or the cluster's name",
+		return nil, fmt.Errorf("%w: give this node its own certificate, or correct its id or the cluster's name",
 			misnamed)
 	}
-	return until, nil
+	return longest, nil
 }
 
-func earlier(a, b time.Time) time.Time {
-	if b.Before(a) {
-		return b
+// firstToExpire returns the certificate of a chain that expires first. Of several it returns the
+// one nearest to the root, since renewing the others would not help.
+func firstToExpire(chain []*x509.Certificate) *x509.Certificate {
+	first := chain[0]
+	for _, c := range chain {
+		if !c.NotAfter.After(first.NotAfter) {
+			first = c
+		}
 	}
-	return a
+	return first
 }
 
-// intermediates returns the certificates after the leaf, skipping any that can't be parsed.
-func intermediates(c tls.Certificate) []*x509.Certificate {
+// compareExpiry orders chains by the time at which they stop being valid.
+func compareExpiry(a, b []*x509.Certificate) int {
+	return firstToExpire(a).NotAfter.Compare(firstToExpire(b).NotAfter)
+}
+
+// parseCertificates parses certificates in DER form, skipping any that can't be parsed.
+func parseCertificates(ders [][]byte) []*x509.Certificate {
 	var all []*x509.Certificate
-	for _, der := range c.Certificate[1:] {
+	for _, der := range ders {
 		if parsed, err := x509.ParseCertificate(der); err == nil {
 			all = append(all, parsed)
 		}
@@ -186,35 +213,29 @@ func intermediates(c tls.Certificate) []*x509.Certificate {
 	return all
 }
 
-// verifyChain verifies leaf against the authorities. It returns the expiry time of the valid chain
-// that lasts longest.
-func verifyChain(
+func newPool(certificates []*x509.Certificate) *x509.CertPool {
+	pool := x509.NewCertPool()
+	for _, c := range certificates {
+		pool.AddCert(c)
+	}
+	return pool
+}
+
+// verifyChains verifies leaf against the authorities, and returns the valid chains.
+func verifyChains(
 	leaf *x509.Certificate, rest []*x509.Certificate, authorities *x509.CertPool, use x509.ExtKeyUsage, now time.Time,
-) (until time.Time, err error) {
-	o := x509.VerifyOptions{
-		Roots: authorities, Intermediates: x509.NewCertPool(), KeyUsages: []x509.ExtKeyUsage{use}, CurrentTime: now,
-	}
-	for _, c := range rest {
-		o.Intermediates.AddCert(c)
-	}
-	chains, err := leaf.Verify(o)
-	for _, chain := range chains {
-		ends := leaf.NotAfter
-		for _, c := range chain {
-			ends = earlier(ends, c.NotAfter)
-		}
-		if ends.After(until) {
-			until = ends
-		}
-	}
-	return until, err
+) ([][]*x509.Certificate, error) {
+	return leaf.Verify(x509.VerifyOptions{
+		Roots: authorities, Intermediates: newPool(rest), KeyUsages: []x509.ExtKeyUsage{use}, CurrentTime: now,
+	})
 }
 
 // serverConfig returns a TLS server configuration with the certificate and authorities in k.
 // clients sets whether clients must present a certificate.
 func (s *Settings) serverConfig(k *loadedKeys, clients tls.ClientAuthType) *tls.Config {
 	return &tls.Config{MinVersion: s.VersionMin, Certificates: []tls.Certificate{k.certificate},
-		ClientCAs: k.authorities, ClientAuth: clients, SessionTicketsDisabled: true}
+		ClientCAs: k.authorities, ClientAuth: clients, SessionTicketsDisabled: true,
+		VerifyConnection: func(s tls.ConnectionState) error { return k.revoked.check(s.VerifiedChains...) }}
 }
 
 // ForPeers returns the TLS configuration of the listener for peers. Each peer must present a
@@ -248,12 +269,10 @@ func (k *Keyring) ToNode(node uint64) *tls.Config {
 		// This flag turns off all standard verification, and VerifyConnection does the rest of it.
 		InsecureSkipVerify: true,
 		VerifyConnection: func(s tls.ConnectionState) error {
-			presented := s.PeerCertificates
-			if _, err := verifyChain(presented[0], presented[1:], k.current.Load().authorities,
-				x509.ExtKeyUsageServerAuth, time.Now()); err != nil {
-				return err
-			}
-			return k.Speaks(presented[0], node)
+			presented, now := s.PeerCertificates, k.current.Load()
+			chains, err := verifyChains(presented[0], presented[1:], now.authorities,
+				x509.ExtKeyUsageServerAuth, time.Now())
+			return cmp.Or(err, now.revoked.check(chains...), k.Speaks(presented[0], node))
 		},
 	}
 }
@@ -265,7 +284,11 @@ func (k *Keyring) Speaks(c *x509.Certificate, node uint64) error {
 }
 
 // Expires returns when the current certificate, or one in its chain, expires.
-func (k *Keyring) Expires() time.Time { return k.current.Load().expires }
+func (k *Keyring) Expires() time.Time { return k.FirstToExpire().NotAfter }
+
+// FirstToExpire returns the certificate that expires first: the node's own, or a CA in its chain.
+// The caller must not modify it.
+func (k *Keyring) FirstToExpire() *x509.Certificate { return firstToExpire(k.current.Load().chain) }
 
 // Begins returns when the current certificate became valid.
-func (k *Keyring) Begins() time.Time { return k.current.Load().begins }
+func (k *Keyring) Begins() time.Time { return k.current.Load().certificate.Leaf.NotBefore }

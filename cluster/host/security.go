@@ -22,7 +22,7 @@ type security struct {
 
 // openSecurity reads the configured certificate and access file. Any error is a *ConfigError.
 func openSecurity(c *Config) (s security, err error) {
-	w := newFileWatcher("certificate", c.TLS.Certificate, c.TLS.Key, c.TLS.CA)
+	w := newFileWatcher("certificate", c.TLS.Certificate, c.TLS.Key, c.TLS.CA, c.TLS.CRL)
 	if s.keyring, err = config.OpenKeyring(c); err != nil {
 		return s, err
 	}

@@ -91,6 +91,7 @@ func TestACertificateThatCanNotBeUsedIsAnErrorOfItsSetting(t *testing.T) {
 		"tls.certificate": func(c *TLSConfig) { c.Certificate, c.Key = f.File("node-2.pem"), f.File("node-2-key.pem") },
 		"tls.key":         func(c *TLSConfig) { c.Key = f.File("absent.pem") },
 		"tls.ca":          func(c *TLSConfig) { c.CA = f.File("absent.pem") },
+		"tls.crl":         func(c *TLSConfig) { c.CRL = f.File("absent.crl") },
 	} {
 		m := *g.members[0]
 		m.sockets = bindAll(t)

@@ -40,7 +40,7 @@ func parseOnly(line ...string) (*cobra.Command, error) {
 // emptyHasMeaning lists the flags that take an empty value, alone or with their command.
 // docs/cli.md has the same list.
 var emptyHasMeaning = []string{
-	"tls-ca", "tls-certificate", "tls-key", "tls-server-name",
+	"tls-ca", "tls-certificate", "tls-crl", "tls-key", "tls-server-name",
 	"admin-address", "etcd-address", "server-access-file", "server-cors-origin", "tracing-endpoint",
 	"list from", "list to", "watch from", "watch to", "certs client", "certs host",
 	"check initial", "chaos claims",

@@ -82,6 +82,8 @@ type TLSConfig struct {
 	Certificate string `koanf:"certificate"`
 	Key         string `koanf:"key"` // PEM file
 	CA          string `koanf:"ca"`  // PEM file: the CAs of nodes and clients
+	// CRL is a PEM or DER file with certificate revocation lists of those CAs; default none.
+	CRL string `koanf:"crl"`
 	// ClientCertificates is "optional" (the default: a certificate is verified if a client presents
 	// one), "required", or "none" (clients are not asked for one). Peers always present theirs.
 	ClientCertificates string `koanf:"client-certificates"`

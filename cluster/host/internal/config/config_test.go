@@ -46,6 +46,7 @@ func TestValidateNamesTheFieldItsValueAndWhatToDo(t *testing.T) {
 		{func(c *Config) { c.TLS.CA = "ca.pem" }, `tls.certificate is "": tls.certificate`},
 		{func(c *Config) { c.TLS.ClientCertificates = "sometimes" },
 			`tls.client-certificates is "sometimes": one of none, optional, required`},
+		{func(c *Config) { c.TLS.CRL = "ca.crl" }, `tls.crl is "ca.crl": it needs TLS`},
 		{func(c *Config) { c.TLS.VersionMin = "1.1" }, `tls.version-min is "1.1": one of 1.2, 1.3`},
 		{func(c *Config) { c.GRPCAddress = "" }, `grpc-address is "": write it like host:port`},
 		{func(c *Config) { c.GRPCAddress = "127.0.0.1:70000" },

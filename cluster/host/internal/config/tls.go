@@ -1,10 +1,12 @@
 package config
 
 import (
+	"bytes"
 	"crypto/tls"
 	"errors"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 )
 
 // clientCertificates and tlsVersions map the values of tls.client-certificates and tls.version-min.
@@ -26,6 +28,9 @@ func (c *Config) validateTLS() error {
 				"or none of them: `lockstep certs` makes the files"}
 		}
 	}
+	if t.CRL != "" && !t.enabled() {
+		return &ConfigError{"tls.crl", t.CRL, "it needs TLS: set tls.certificate, tls.key and tls.ca, or remove it"}
+	}
 	if _, ok := clientCertificates[t.ClientCertificates]; !ok {
 		return &ConfigError{"tls.client-certificates", t.ClientCertificates, "one of none, optional, required"}
 	}
@@ -44,18 +49,20 @@ func (e *ExpiredError) Error() string { return e.Setting.Error() }
 
 func (e *ExpiredError) Unwrap() error { return e.Setting }
 
-// OpenKeyring reads the certificate, its key and the authorities. It returns nil without TLS.
+// OpenKeyring reads the files of the section tls. It returns nil without TLS.
 func OpenKeyring(c *Config) (*certificate.Keyring, error) {
 	t := &c.TLS
 	if !t.enabled() {
 		return nil, nil
 	}
 	k, err := certificate.Open(certificate.Settings{
-		Cluster: c.Cluster, Node: c.Node, Certificate: t.Certificate, Key: t.Key, Authorities: t.CA,
+		Cluster: c.Cluster, Node: c.Node, Certificate: t.Certificate, Key: t.Key, Authorities: t.CA, Revocations: t.CRL,
 		Clients: clientCertificates[t.ClientCertificates], VersionMin: tlsVersions[t.VersionMin],
 	})
 	if wrong := (*certificate.FileError)(nil); errors.As(err, &wrong) {
-		field := map[string]string{t.Key: "tls.key", t.CA: "tls.ca", t.Certificate: "tls.certificate"}[wrong.File]
+		field := map[string]string{
+			t.CRL: "tls.crl", t.Key: "tls.key", t.CA: "tls.ca", t.Certificate: "tls.certificate",
+		}[wrong.File]
 		bad := &ConfigError{field, wrong.File, wrong.Err.Error()}
 		if expired := (*certificate.ExpiredError)(nil); errors.As(err, &expired) {
 			return nil, &ExpiredError{bad}
@@ -72,7 +79,10 @@ func (c *Config) ToSelf() (*tls.Config, error) {
 	if err := c.validateTLS(); err != nil {
 		return nil, err
 	}
-	k, err := OpenKeyring(c)
+	// A node keeps its previous revocation list if the file is damaged, so its probe must not fail.
+	probe := *c
+	probe.TLS.CRL = ""
+	k, err := OpenKeyring(&probe)
 	if k == nil || err != nil {
 		return nil, err
 	}
@@ -80,13 +90,21 @@ func (c *Config) ToSelf() (*tls.Config, error) {
 }
 
 // SecurityWarnings returns a warning if the node uses TLS but lets any client in. etcd requires
-// client certificates as soon as it has a CA for them, so its operators expect the same here.
-func SecurityWarnings(c *Config) []string {
-	checksClients := c.TLS.ClientCertificates == "required" || c.Server.AccessFile != ""
-	exposed := c.EtcdAddress != "" || !isLoopback(c.HTTPAddress) || !isLoopback(c.GRPCAddress)
-	if !c.TLS.enabled() || checksClients || !exposed {
+// client certificates as soon as it has a CA for them, so its operators expect the same here. It
+// also warns of a revocation list in the CA file, where some other servers expect it.
+func SecurityWarnings(c *Config) (warnings []string) {
+	if !c.TLS.enabled() {
 		return nil
 	}
-	return []string{"TLS is on, but a client without a certificate may read and write all keys. " +
-		"Set tls.client-certificates to required, or set server.access-file."}
+	// OpenKeyring reports a file that can't be read.
+	if text, _ := textfile.ReadFile(c.TLS.CA); c.TLS.CRL == "" && bytes.Contains(text, []byte("BEGIN X509 CRL")) {
+		warnings = append(warnings, "The revocation list in tls.ca has no effect. Set tls.crl to that file.")
+	}
+	checksClients := c.TLS.ClientCertificates == "required" || c.Server.AccessFile != ""
+	exposed := c.EtcdAddress != "" || !isLoopback(c.HTTPAddress) || !isLoopback(c.GRPCAddress)
+	if checksClients || !exposed {
+		return warnings
+	}
+	return append(warnings, "TLS is on, but a client without a certificate may read and write all keys. "+
+		"Set tls.client-certificates to required, or set server.access-file.")
 }

@@ -18,7 +18,7 @@ import (
 var tlsFileKeys = []string{"tls.certificate", "tls.key", "tls.ca"}
 
 // fileKeys are the settings whose value is the path of a file.
-var fileKeys = append([]string{"server.access-file"}, tlsFileKeys...)
+var fileKeys = append([]string{"server.access-file", "tls.crl"}, tlsFileKeys...)
 
 // defaultPorts maps each address setting to the port that is used if the user gives none.
 var defaultPorts = map[string]string{

@@ -28,7 +28,7 @@ func AddFlags(flags *pflag.FlagSet) {
 		}
 	}
 	// An empty value disables these settings, and overrides the environment and the file.
-	input.AllowEmpty(flags, "admin-address", "etcd-address", "tls-certificate", "tls-key", "tls-ca",
+	input.AllowEmpty(flags, "admin-address", "etcd-address", "tls-certificate", "tls-key", "tls-ca", "tls-crl",
 		"server-access-file", "server-cors-origin", "tracing-endpoint")
 }
 

@@ -56,6 +56,9 @@ var settingDocs = map[string]Doc{
 		"PEM file"},
 	"tls.key": {"private key of the certificate", "PEM file"},
 	"tls.ca":  {"certificate authorities that may sign the certificates of nodes and clients", "PEM file"},
+	"tls.crl": {
+		"certificate revocation lists of those authorities; a client or peer with a revoked certificate can't connect",
+		"PEM or DER file"},
 	"tls.client-certificates": {
 		"whether clients must present a certificate (peers always must); on a network, choose required or use " +
 			"an access list",
