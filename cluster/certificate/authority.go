@@ -52,6 +52,15 @@ func OpenAuthority(file, keyFile string) (*Authority, error) {
 	return &Authority{pair}, err
 }
 
+// FirstToExpire returns the certificate that expires first among the CA's own and the CAs above it
+// in its file. The certificates that the CA issues stop working at that time.
+func (a *Authority) FirstToExpire() *x509.Certificate {
+	if c := a.pair.Leaf; bytes.Equal(c.RawIssuer, c.RawSubject) {
+		return c // the rest of a root's file is not its chain
+	}
+	return firstToExpire(parseCertificates(a.pair.Certificate))
+}
+
 // Node issues a certificate for a node. hosts are the DNS names and IP addresses under which
 // clients reach the node.
 func (a *Authority) Node(cluster string, node uint64, hosts []string, validity time.Duration) (Issued, error) {

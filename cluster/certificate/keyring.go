@@ -284,11 +284,15 @@ func (k *Keyring) Speaks(c *x509.Certificate, node uint64) error {
 }
 
 // Expires returns when the current certificate, or one in its chain, expires.
-func (k *Keyring) Expires() time.Time { return k.FirstToExpire().NotAfter }
+func (k *Keyring) Expires() time.Time { return firstToExpire(k.current.Load().chain).NotAfter }
 
 // FirstToExpire returns the certificate that expires first: the node's own, or a CA in its chain.
 // The caller must not modify it.
-func (k *Keyring) FirstToExpire() *x509.Certificate { return firstToExpire(k.current.Load().chain) }
+func (k *Keyring) FirstToExpire() (first *x509.Certificate, isCA bool) {
+	chain := k.current.Load().chain
+	first = firstToExpire(chain)
+	return first, first != chain[0]
+}
 
 // Begins returns when the current certificate became valid.
 func (k *Keyring) Begins() time.Time { return k.current.Load().certificate.Leaf.NotBefore }

@@ -72,9 +72,8 @@ func (h *Host) runReloader(ctx context.Context) {
 	defer ticker.Stop()
 	var last certExpiryWarning
 	for {
-		if k := h.security.keyring; k != nil && last.shouldWarn(k.Begins(), k.Expires(), time.Now()) {
-			h.log.Warn("the certificate expires: replace its files, which needs no restart", "expires", k.Expires(),
-				"file", h.config.TLS.Certificate)
+		if h.security.keyring != nil {
+			h.warnOfExpiry(&last)
 		}
 		select {
 		case <-ctx.Done():

@@ -15,6 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/cluster/certificate"
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
 	"github.com/lockstepdb/lockstep/cluster/host/internal/config"
 )
@@ -82,6 +83,22 @@ func TestAClusterSpeaksTLS(t *testing.T) {
 	eventually(t, "the log says that it expires", func() bool {
 		return strings.Contains(m.logs.String(), "the certificate expires")
 	})
+}
+
+// A new certificate from a CA that expires soon does not end the warning.
+func TestANodeWarnsOfTheCAThatExpiresFirst(t *testing.T) {
+	f := certificatetest.New(t)
+	ca, issued, err := certificate.NewAuthority("old", 10*24*time.Hour)
+	f.Write("ca", issued, err)
+	m := newGroup(t, 1, func(c *Config) {
+		withTLS(f)(c)
+		issued, err := ca.Node(c.Cluster, c.Node, certificatetest.Hosts, 365*24*time.Hour)
+		f.Write("node-1", issued, err)
+	}).start().leader()
+	eventually(t, "the log names the CA", func() bool {
+		return strings.Contains(m.logs.String(), "a CA of the certificate expires")
+	})
+	require.Contains(t, m.logs.String(), "CN=old")
 }
 
 func TestACertificateThatCanNotBeUsedIsAnErrorOfItsSetting(t *testing.T) {

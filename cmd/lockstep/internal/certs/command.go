@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -47,6 +48,9 @@ issues the certificates itself, each node's certificate needs the URI name locks
 			}
 			made, err := Generate(o)
 			if err != nil {
+				return err
+			}
+			if err := warnIfCAExpiresFirst(c, o, made); err != nil {
 				return err
 			}
 			return cli.PrintResult(c, map[string]any{"dir": o.Dir, "made": made}, "%s", formatNextSteps(o, made))
@@ -96,6 +100,25 @@ func completeOptions(c *cobra.Command, o *Options, nodes []uint, days int) error
 			return cli.Usagef(c, "--node 0 is no node: ids begin at 1")
 		}
 		o.Nodes = append(o.Nodes, uint64(id))
+	}
+	return nil
+}
+
+// warnIfCAExpiresFirst warns if the new certificates stop working with a CA before their own end.
+// A CA that was created with them expires at the same time.
+func warnIfCAExpiresFirst(c *cobra.Command, o Options, made []string) error {
+	if o.CA == "" && slices.Contains(made, caName) {
+		return nil
+	}
+	signer, _, err := o.openOrCreateCA()
+	if err != nil {
+		return err
+	}
+	// The message has dates, so a CA that expires on the same day is not worth it.
+	ca, own := signer.FirstToExpire(), time.Now().Add(o.Validity).UTC().Format(time.DateOnly)
+	if ends := ca.NotAfter.UTC().Format(time.DateOnly); ends < own {
+		fmt.Fprintf(c.ErrOrStderr(), "warning: the CA %q expires on %s, so the new certificates stop working then, "+
+			"not on %s; replace the CA before that date\n", ca.Subject, ends, own)
 	}
 	return nil
 }
