@@ -280,6 +280,12 @@ server:
   # Default: none. Values: like https://example.org, or *.
   cors-origins: []
 
+  # Host names that this node answers to over HTTP, which prevents DNS rebinding; IP addresses,
+  # localhost and the names in the nodes' addresses are always allowed; without any, every name is
+  # allowed.
+  # Default: none. Values: like db.example.org, or *.
+  allowed-hosts: []
+
   # The access list, which names the clients that may read, write and administer; without it, every
   # client may do everything.
   # Default: none. Values: YAML file.

@@ -118,9 +118,9 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax), SessionWindow: c.KV.SessionWindow,
 		Limits: clusterLimits(c), PendingMax: c.Server.PendingMax, DiskReserveBytes: int64(c.Storage.DiskReserve),
 		MemoryLimit: int64(c.MemoryLimit), AdminAddresses: h.adminAddresses(), EtcdAddresses: h.etcdAddresses(),
-		Acquaintances: &h.peerDirectory, AdminNames: adminHostNames(c), Settings: d.Settings,
+		Acquaintances: &h.peerDirectory, AdminNames: configuredHostNames(c), Settings: d.Settings,
 		Warnings: config.SecurityWarnings(c), EtcdTxnOperationsMax: c.Server.EtcdTxnOperationsMax,
-		EtcdRegistry: h.metrics.etcd.registry,
+		EtcdRegistry: h.metrics.etcd.registry, AllowedHosts: c.Server.AllowedHosts,
 	}
 }
 
@@ -157,11 +157,11 @@ func (h *Host) knownAddresses(l net.Listener, listenAddress string, of func(Peer
 	return known
 }
 
-// adminHostNames returns the host names in all configured admin addresses.
-func adminHostNames(c *Config) (names []string) {
-	addresses := []string{c.AdminAddress}
+// configuredHostNames returns the host names in the configured addresses that serve HTTP.
+func configuredHostNames(c *Config) (names []string) {
+	addresses := []string{c.HTTPAddress, c.AdminAddress, c.EtcdAddress}
 	for _, p := range c.Peers {
-		addresses = append(addresses, p.Admin)
+		addresses = append(addresses, p.HTTP, p.Admin, p.Etcd)
 	}
 	for _, a := range addresses {
 		if name, _, err := net.SplitHostPort(a); err == nil && name != "" {

@@ -41,7 +41,8 @@ func parseOnly(line ...string) (*cobra.Command, error) {
 // docs/cli.md has the same list.
 var emptyHasMeaning = []string{
 	"tls-ca", "tls-certificate", "tls-crl", "tls-key", "tls-server-name",
-	"admin-address", "etcd-address", "server-access-file", "server-cors-origin", "tracing-endpoint",
+	"admin-address", "etcd-address", "server-access-file", "server-allowed-host", "server-cors-origin",
+	"tracing-endpoint",
 	"list from", "list to", "watch from", "watch to", "certs client", "certs host",
 	"check initial", "chaos claims",
 	"del prefix", // the command itself refuses it

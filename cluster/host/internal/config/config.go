@@ -183,6 +183,10 @@ type ServerConfig struct {
 	FollowerReads bool `koanf:"follower-reads"`
 	// CORSOrigins are the web origins from which browsers may call; default none.
 	CORSOrigins []string `koanf:"cors-origins"`
+	// AllowedHosts are the host names that the node answers to over HTTP, besides IP addresses,
+	// localhost and the names in the nodes' addresses. If it is empty or has "*", any name is
+	// allowed, except on an admin address on loopback.
+	AllowedHosts []string `koanf:"allowed-hosts"`
 	// AccessFile is the path of the access list (see package access), which is reloaded when it
 	// changes. Without one, every client may do everything.
 	AccessFile string `koanf:"access-file"`

@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/url"
 	"strconv"
+	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/transport"
@@ -192,6 +193,11 @@ func (c *Config) validateServer() error {
 	for _, origin := range c.Server.CORSOrigins {
 		if _, err := server.ParseOrigin(origin); err != nil {
 			return &ConfigError{"server.cors-origins", origin, err.Error()}
+		}
+	}
+	for _, name := range c.Server.AllowedHosts {
+		if name != "*" && strings.ContainsAny(name, "*/ ") {
+			return &ConfigError{"server.allowed-hosts", name, "write complete host names like db.example.org, or * for any"}
 		}
 	}
 	return nil

@@ -58,7 +58,9 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		x.markReceived()
 	}
 	route, isRoute := routeOf(r.URL.Path)
-	switch {
+	switch wrongHost := s.CheckHost(r.Host, false); {
+	case wrongHost != nil:
+		x.refuse(http.StatusForbidden, wrongHost.Detail)
 	case service.CountHeaders(r.Header) > s.HeadersMax:
 		x.refuse(http.StatusRequestHeaderFieldsTooLarge, fmt.Sprintf("a request has at most %d headers", s.HeadersMax))
 	case r.ProtoMajor == 2 && strings.HasPrefix(r.Header.Get("Content-Type"), "application/grpc"):

@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"encoding/json"
-	"fmt"
 	"io"
 	"log/slog"
 	"net"
@@ -167,11 +166,9 @@ func (s *Server) guardAdmin(admin http.Handler) http.Handler {
 // serveAdmin refuses DNS rebinding and cross-origin requests, and passes other requests to admin.
 func (s *Server) serveAdmin(w http.ResponseWriter, r *http.Request, admin http.Handler) {
 	local, _ := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
-	switch {
-	case local != nil && local.IP.IsLoopback() && !s.isAdminHost(r.Host):
-		http.Error(w,
-			fmt.Sprintf("%q is none of this address's names: use 127.0.0.1 or localhost, or name the host in admin-address",
-				r.Host), http.StatusForbidden)
+	switch wrongHost := s.CheckHost(r.Host, local != nil && local.IP.IsLoopback()); {
+	case wrongHost != nil:
+		http.Error(w, wrongHost.Detail, http.StatusForbidden)
 	case !s.IsOriginAllowed(r):
 		http.Error(w, "a web page sent this, and its origin is not in server.cors-origins", http.StatusForbidden)
 	default:

@@ -72,7 +72,9 @@ func (s *Server) serveHTTP(w http.ResponseWriter, r *http.Request) {
 	if r.Body == nil || r.Body == http.NoBody {
 		x.markReceived()
 	}
-	x.dispatch()
+	if x.check(s.CheckHost(r.Host, false)) {
+		x.dispatch()
+	}
 }
 
 // markReceived records that the request has been received completely.

@@ -62,8 +62,11 @@ type Options struct {
 	// Acquaintances supplies the etcd addresses that EtcdAddresses lacks, and the nodes that wait
 	// to join. Default none.
 	Acquaintances PeerDirectory
-	// AdminNames are the host names besides localhost that the admin address accepts while it is on
-	// loopback. Default none.
+	// AllowedHosts are the host names that HTTP requests may have in their Host header, on every
+	// address. IP addresses, localhost, AdminNames and the names of members are always allowed. If
+	// it is empty (the default) or has "*", only an admin address on loopback checks the header.
+	AllowedHosts []string
+	// AdminNames are further allowed host names, which do not turn the check on. Default none.
 	AdminNames []string
 	// Settings are shown on the status page, so they must not include secrets. Default none.
 	Settings []statuspage.Setting

@@ -29,7 +29,7 @@ func AddFlags(flags *pflag.FlagSet) {
 	}
 	// An empty value disables these settings, and overrides the environment and the file.
 	input.AllowEmpty(flags, "admin-address", "etcd-address", "tls-certificate", "tls-key", "tls-ca", "tls-crl",
-		"server-access-file", "server-cors-origin", "tracing-endpoint")
+		"server-access-file", "server-allowed-host", "server-cors-origin", "tracing-endpoint")
 }
 
 // flagValue is the pflag.Value of a setting. It keeps the raw text, which is parsed later in the

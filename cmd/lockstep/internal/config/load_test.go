@@ -288,7 +288,7 @@ func TestExampleFileIsCompleteAndLoads(t *testing.T) {
 	e, err := Load(flagSet(t, "--config", examplePath), nil)
 	require.NoError(t, err)
 	want := exampleConfig()
-	want.Server.CORSOrigins = []string{}
+	want.Server.CORSOrigins, want.Server.AllowedHosts = []string{}, []string{}
 	require.Equal(t, want, e.Config)
 	for _, s := range Settings() {
 		require.Equal(t, File, e.Origins[s.Key].Layer, "%s is not in the example", s.Key)

@@ -151,6 +151,10 @@ var settingDocs = map[string]Doc{
 	"server.cors-origins": {
 		"origins of web pages that may call this node from a browser",
 		"like https://example.org, or *"},
+	"server.allowed-hosts": {
+		"host names that this node answers to over HTTP, which prevents DNS rebinding; IP addresses, localhost " +
+			"and the names in the nodes' addresses are always allowed; without any, every name is allowed",
+		"like db.example.org, or *"},
 	"server.access-file": {
 		"the access list, which names the clients that may read, write and administer; without it, every " +
 			"client may do everything",

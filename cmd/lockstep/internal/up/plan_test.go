@@ -2,6 +2,8 @@ package up
 
 import (
 	"net"
+	"os"
+	"path/filepath"
 	"strconv"
 	"testing"
 
@@ -24,6 +26,25 @@ func TestTheNodesShareTheMemory(t *testing.T) {
 
 	t.Setenv(dataLimitVariable, "1GiB")
 	require.Zero(t, p.withMemoryShare().MemoryLimit, "the user has chosen")
+}
+
+func TestOnlyNewClustersCheckHostNames(t *testing.T) {
+	dir := t.TempDir()
+	nextStart := func() []string {
+		p, err := newPlan(claimDirectory(t, dir, overrides{}).manifest, dir)
+		require.NoError(t, err)
+		return p.serveArgs(p.Nodes[0])
+	}
+	require.Contains(t, nextStart(), "--server-allowed-host")
+	require.Contains(t, nextStart(), "--server-allowed-host", "it is remembered")
+
+	t.Setenv("LOCKSTEP_SERVER_ALLOWED_HOSTS", "proxy.example")
+	require.NotContains(t, nextStart(), "--server-allowed-host", "the flag would override the variable")
+	t.Setenv("LOCKSTEP_SERVER_ALLOWED_HOSTS", "")
+
+	earlier := `{"format":1,"cluster":"up-1","nodes":1,"ports":{"http":1,"grpc":2,"peer":3,"admin":4}}`
+	require.NoError(t, os.WriteFile(filepath.Join(dir, manifestFile), []byte(earlier), fileMode))
+	require.NotContains(t, nextStart(), "--server-allowed-host")
 }
 
 func TestPlanGivesEachNodeItsPorts(t *testing.T) {
