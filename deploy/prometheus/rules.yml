@@ -14,6 +14,20 @@ groups:
           description: Its process has ended, or Prometheus can't reach its admin address. The cluster serves as long as a majority is up.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodedown
 
+      - alert: LockstepMemberAbsent
+        # The leader's view also covers a member for which Prometheus has no target. Raft clears
+        # peer_active once in each election timeout, and every scrape may fall on that moment, so
+        # the peer must also be in the state "probe".
+        expr: >-
+          max by (namespace, job, peer)
+          (lockstep_raft_peer_active or lockstep_raft_peer_state{state!="probe"}) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "node {{ $labels.peer }} of {{ $labels.job }} is absent"
+          description: The leader has not heard from it for 5 minutes, so the cluster may tolerate one failure less. Start the node, replace it, or remove the member.
+          runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepmemberabsent
+
       - alert: LockstepNoLeader
         # A node that cannot be scraped has no metrics. Only Prometheus' own series `up` remains.
         expr: >-

@@ -290,6 +290,38 @@ tests:
     alert_rule_test:
       - {eval_time: 10m, alertname: LockstepNoLeader, exp_alerts: *no_leader}
 
+  - name: a member without a target is absent, also after a change of leader
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_raft_peer_active{job="lockstep", instance="a", peer="3"}', values: "1x3 0x11 stale"}
+      - {series: 'lockstep_raft_peer_active{job="lockstep", instance="b", peer="3"}', values: "_x16 0x40 1x20"}
+      - {series: 'lockstep_raft_peer_state{job="lockstep", instance="b", peer="3", state="probe"}', values: "_x16 1x40 0x20"}
+      - {series: 'lockstep_raft_peer_state{job="lockstep", instance="b", peer="3", state="replicate"}', values: "_x16 0x40 1x20"}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: LockstepMemberAbsent}
+      - eval_time: 7m
+        alertname: LockstepMemberAbsent
+        exp_alerts:
+          - exp_labels: {severity: warning, job: lockstep, peer: "3"}
+            exp_annotations:
+              summary: node 3 of lockstep is absent
+              description: The leader has not heard from it for 5 minutes, so the cluster may tolerate one failure less. Start the node, replace it, or remove the member.
+              runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepmemberabsent
+      - {eval_time: 15m, alertname: LockstepMemberAbsent}
+
+  - name: no member is absent that restarts, was removed, or is scraped whenever Raft has cleared its flag
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_raft_peer_active{job="lockstep", instance="a", peer="2"}', values: "1x7 0x15 1x20"}
+      - {series: 'lockstep_raft_peer_active{job="lockstep", instance="a", peer="3"}', values: "0x15 stale"}
+      - {series: 'lockstep_raft_peer_active{job="lockstep", instance="a", peer="4"}', values: "0x44"}
+      - {series: 'lockstep_raft_peer_state{job="lockstep", instance="a", peer="4", state="replicate"}', values: "1x44"}
+      - {series: 'lockstep_raft_peer_active{job="lockstep", instance="a", peer="5"}', values: "0x44"}
+      - {series: 'lockstep_raft_peer_state{job="lockstep", instance="a", peer="5", state="snapshot"}', values: "1x44"}
+    alert_rule_test:
+      - {eval_time: 5m45s, alertname: LockstepMemberAbsent}
+      - {eval_time: 10m, alertname: LockstepMemberAbsent}
+
   - name: a slow node has one alert however many nodes report it, and a short spell has none
     interval: 15s
     input_series:
