@@ -23,13 +23,14 @@ x-node: &node
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
+  mem_limit: 2g # without a limit, each of the three nodes would plan with the machine's entire memory
   stop_grace_period: 15s # above server.stop-timeout
 
 x-environment: &environment
   LOCKSTEP_CLUSTER: compose
   LOCKSTEP_INSECURE: "true" # plain text, within the network that compose makes and on loopback
   LOCKSTEP_AUTO_REPLACE: "true" # the others replace a node whose volume is lost or damaged
-  LOCKSTEP_KV_DATA_BYTES_MAX: 1GiB # of each node; by default half of the machine, which three would not fit
+  LOCKSTEP_MEMORY_LIMIT: 2GiB # the same as mem_limit, which some hosts can't enforce; half is for data
   LOCKSTEP_PEERS: >-
     1=lockstep-1:16801,http=127.0.0.1:8081,grpc=127.0.0.1:9081,admin=127.0.0.1:16901;
     2=lockstep-2:16801,http=127.0.0.1:8082,grpc=127.0.0.1:9082,admin=127.0.0.1:16902;

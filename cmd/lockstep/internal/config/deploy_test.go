@@ -57,6 +57,7 @@ func TestComposeConfiguresNodes(t *testing.T) {
 			Environment map[string]string
 			Ports       []string
 			Volumes     []string
+			MemLimit    string `yaml:"mem_limit"`
 		}
 	}
 	readYAML(t, "compose.yaml", &compose)
@@ -73,6 +74,7 @@ func TestComposeConfiguresNodes(t *testing.T) {
 		require.Equal(t, "127.0.0.1:"+strconv.Itoa(16900+id), own.Admin, "it has no authentication")
 		require.Equal(t, []string{name + ":/data"}, service.Volumes)
 		require.True(t, strings.HasPrefix(c.DataDir, "/data/"))
+		require.Equal(t, service.MemLimit, strconv.Itoa(int(c.MemoryLimit>>30))+"g", "the nodes share a machine")
 	}
 }
 
