@@ -1,6 +1,7 @@
 package validate
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"testing"
@@ -10,21 +11,42 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	"helm.sh/helm/v3/pkg/engine"
 	apps "k8s.io/api/apps/v1"
+	networking "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/api/errors"
 	meta "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
+	"sigs.k8s.io/yaml"
 )
 
-// running is a Kubernetes cluster of which templates can ask for the StatefulSets.
+// running is a Kubernetes cluster of which templates can ask for the StatefulSets and the
+// NetworkPolicy.
 type running struct {
 	dynamic.NamespaceableResourceInterface // nothing else is asked
 	sets                                   []*apps.StatefulSet
+	policy                                 *networking.NetworkPolicy
+}
+
+// policyClient finds one NetworkPolicy under any name, or none if that is nil.
+type policyClient struct{ running }
+
+func (p policyClient) Namespace(string) dynamic.ResourceInterface { return p }
+
+func (p policyClient) Get(_ context.Context, name string, _ meta.GetOptions,
+	_ ...string) (*unstructured.Unstructured, error) {
+	if p.policy == nil {
+		return nil, errors.NewNotFound(schema.GroupResource{Resource: "networkpolicies"}, name)
+	}
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(p.policy)
+	return &unstructured.Unstructured{Object: fields}, err
 }
 
 func (r running) GetClientFor(apiVersion, kind string) (dynamic.NamespaceableResourceInterface, bool, error) {
+	if kind == "NetworkPolicy" {
+		return policyClient{r}, true, nil
+	}
 	if apiVersion != "apps/v1" || kind != "StatefulSet" {
 		return nil, false, fmt.Errorf("nobody knows %s %s", apiVersion, kind)
 	}
@@ -102,6 +124,60 @@ settings: {tls.certificate: /secrets/certificates/tls.crt}
 		})
 	}
 	require.NoError(t, running{}.upgrade(t, values{}), "nothing runs yet")
+}
+
+func TestAnUpgradeThatDropsAProtectionIsConfirmed(t *testing.T) {
+	const tls = "tls.certificate: /c"
+	for _, test := range []struct{ before, after, problem string }{
+		{"settings: {server.access-file: /a}", "", "have an access list"},
+		{"settings: {server.access-file: /a}", "settings: {server.access-file: ''}", "have an access list"},
+		{"settings: {server.access-file: /a}", "settings: {server.access-file: null}", "have an access list"},
+		{"settings: {server.access-file: /a}", "settings: {server.access-file: /b}", ""},
+		{"settings: {" + tls + ", tls.client-certificates: Required}", "settings: {" + tls + "}", "client certificates"},
+		{"settings: {" + tls + ", tls.client-certificates: optional}", "settings: {" + tls + "}", ""},
+		{"settings: {" + tls + ", tls.crl: /r}", "settings: {" + tls + "}", "have a revocation list"},
+		{"settings: {" + tls + "}", "settings: {" + tls + ", tls.version-min: 1.2}", "require TLS 1.3"},
+		{"settings: {" + tls + ", tls.version-min: 1.2}", "settings: {" + tls + "}", ""},
+		{"settings: {server.allowed-hosts: [a, b]}", "", "check host names"},
+		{"settings: {server.allowed-hosts: [a]}", "settings: {server.allowed-hosts: [a, '*']}", "check host names"},
+		{"settings: {server.allowed-hosts: ['*']}", "", ""},
+		{"", "settings: {server.cors-origins: '*'}", "check the origins"},
+		{"settings: {server.rate-max: 100}", "settings: {server.rate-max: 0}", "have a rate limit"},
+		{"settings: {server.rate-max: 100}", "settings: {server.rate-max: 1000}", ""},
+		{"settings: {admin-address: '127.0.0.1:16901'}", "", "admin address on loopback"},
+		{"settings: {config: /secrets/c/lockstep.yaml}", "", "read a configuration file"},
+		{"antiAffinity: required", "", "require separate machines"},
+		{"", "resources: {limits: null}", "have a memory limit"},
+		{"", "resources: null", "have a memory limit"},
+		{"", "networkPolicy: {enabled: false}", "the NetworkPolicy my would be deleted"},
+		{"networkPolicy: {enabled: false}", "networkPolicy: {enabled: false}", ""},
+		{"serviceMonitor: {enabled: true}", "", "the ServiceMonitor my would be deleted"},
+		{"{serviceMonitor: {enabled: true}, prometheusRule: {enabled: true}}", "serviceMonitor: {enabled: true}",
+			"the PrometheusRule my would be deleted"},
+	} {
+		t.Run(test.before+" to "+test.after, func(t *testing.T) {
+			installed := helm(t, "my", test.before)
+			r := running{sets: []*apps.StatefulSet{get[*apps.StatefulSet](t, installed, "StatefulSet my")}}
+			// Without Helm's annotation, the policy is the operator's own.
+			r.policy = &networking.NetworkPolicy{}
+			if installed["NetworkPolicy my"] != nil {
+				r.policy.Annotations = map[string]string{"meta.helm.sh/release-name": "my"}
+			}
+			upgrade := func(text string, confirm int) error {
+				values := map[string]any{}
+				require.NoError(t, yaml.Unmarshal([]byte(cmp.Or(text, "{}")), &values))
+				values["confirm"] = confirm
+				return r.upgrade(t, values)
+			}
+			require.NoError(t, upgrade(test.before, 0), "nothing changes")
+			if test.problem == "" {
+				require.NoError(t, upgrade(test.after, 0))
+				return
+			}
+			require.ErrorContains(t, upgrade(test.after, 0), test.problem)
+			require.NoError(t, upgrade(test.after, 7))
+		})
+	}
 }
 
 // A StatefulSet restarts its highest pod, also when a lower one is down: with three nodes that

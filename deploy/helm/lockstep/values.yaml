@@ -15,9 +15,9 @@ autoReplace: null
 # Only a pod whose earlier node was removed with `member remove` needs this.
 replaced: {}
 
-# The chart refuses an upgrade that would remove nodes, disable their TLS or etcd's API, or restart
-# nodes while another is down. Its error message gives the number to set here to confirm that one
-# upgrade.
+# The chart refuses an upgrade that would remove nodes, drop a protection such as TLS or the access
+# list, turn off etcd's API, or restart nodes while another is down. Its error message gives the
+# number to set here to confirm that one upgrade.
 confirm: 0
 
 image:

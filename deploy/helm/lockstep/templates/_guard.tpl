@@ -1,5 +1,33 @@
 {{/*
-Fails an upgrade that would remove nodes, disable their TLS or etcd's API, or lose the quorum,
+The protections that a node's variables turn on, as a YAML list. The argument maps each variable to
+its value. Each entry continues the sentence "the nodes".
+*/}}
+{{- define "lockstep.protections" -}}
+{{- $env := dict -}}
+{{- range $name, $value := . -}}
+  {{- if ne $value "<nil>" -}}{{- $_ := set $env (trimPrefix "LOCKSTEP_" $name) (trim $value | lower) -}}{{- end -}}
+{{- end -}}
+{{- $tls := get $env "TLS_CERTIFICATE" -}}
+{{- $hosts := get $env "SERVER_ALLOWED_HOSTS" -}}
+{{- range $protection, $isOn := dict
+  "use TLS" $tls
+  "require TLS 1.3" (and $tls (not (contains "1.2" (get $env "TLS_VERSION_MIN"))))
+  "require client certificates" (and $tls (eq (get $env "TLS_CLIENT_CERTIFICATES") "required"))
+  "have a revocation list" (get $env "TLS_CRL")
+  "have an access list" (get $env "SERVER_ACCESS_FILE")
+  "check host names" (and $hosts (not (contains "*" $hosts)))
+  "check the origins of web pages" (not (contains "*" (get $env "SERVER_CORS_ORIGINS")))
+  "have a rate limit" (get $env "SERVER_RATE_MAX" | trimAll "0")
+  "keep the admin address on loopback" (regexMatch `^(127\.|localhost|\[::1\])` (get $env "ADMIN_ADDRESS"))
+  "read a configuration file" (get $env "CONFIG") }}
+{{- if $isOn }}
+- {{ $protection }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/*
+Fails an upgrade that would remove nodes, drop a protection or etcd's API, or lose the quorum,
 unless it is confirmed. The usual cause is an upgrade with --set but without
 --reset-then-reuse-values, which discards all values that were set before. The confirmation is the
 release's revision number, so it is valid for one upgrade only. The guard does nothing in
@@ -19,6 +47,9 @@ release's revision number, so it is valid for one upgrade only. The guard does n
   {{- range .spec.template.spec.containers -}}
     {{- if eq .name "lockstep" -}}
       {{- $image = .image -}}
+      {{- if and (dig "resources" "limits" "memory" "" .) (not (dig "limits" "memory" "" ($.Values.resources | default dict))) -}}
+        {{- $problems = append $problems "the nodes have a memory limit and would no longer" -}}
+      {{- end -}}
       {{- range .env -}}{{- $_ := set $env .name (dig "value" "" .) -}}{{- end -}}
       {{- range .ports -}}
         {{- if and (eq .name "etcd") (not (include "lockstep.etcd" $)) -}}
@@ -37,8 +68,29 @@ release's revision number, so it is valid for one upgrade only. The guard does n
   {{- if ne (int $.Values.nodes) $founding -}}
     {{- $problems = append $problems (printf "%d nodes founded the cluster and nodes is %d (nodes that are added count in joined)" $founding (int $.Values.nodes)) -}}
   {{- end -}}
-  {{- if and (get $env "LOCKSTEP_TLS_CERTIFICATE") (not (get ($.Values.settings | default dict) "tls.certificate")) -}}
-    {{- $problems = append $problems "the nodes use TLS and would no longer" -}}
+  {{- $kept := include "lockstep.protections" $then | fromYamlArray -}}
+  {{- $dropped := list -}}
+  {{- range include "lockstep.protections" $env | fromYamlArray -}}
+    {{- if not (has . $kept) -}}{{- $dropped = append $dropped . -}}{{- end -}}
+  {{- end -}}
+  {{- if has "use TLS" $dropped -}}{{- $dropped = without $dropped "require TLS 1.3" -}}{{- end -}}
+  {{- if and (dig "spec" "template" "spec" "affinity" "podAntiAffinity" "requiredDuringSchedulingIgnoredDuringExecution" "" .) (ne $.Values.antiAffinity "required") -}}
+    {{- $dropped = append $dropped "require separate machines" -}}
+  {{- end -}}
+  {{- range $dropped -}}
+    {{- $problems = append $problems (printf "the nodes %s and would no longer" .) -}}
+  {{- end -}}
+  {{- range dig "metadata" "annotations" "lockstep/monitoring" "" . | splitList " " | compact -}}
+    {{- if not (contains . (include "lockstep.monitoring" $)) -}}
+      {{- $problems = append $problems (printf "the %s %s would be deleted" . $name) -}}
+    {{- end -}}
+  {{- end -}}
+  {{- if not $.Values.networkPolicy.enabled -}}
+    {{- /* Helm does not delete a policy of the same name that an operator has created. */ -}}
+    {{- $policy := lookup "networking.k8s.io/v1" "NetworkPolicy" $.Release.Namespace $name -}}
+    {{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $policy) $.Release.Name -}}
+      {{- $problems = append $problems (printf "the NetworkPolicy %s would be deleted" $name) -}}
+    {{- end -}}
   {{- end -}}
 {{- end -}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-joined" $name) -}}

@@ -56,6 +56,11 @@ true
 {{- end -}}
 {{- end }}
 
+{{/* The kinds of the release's objects for the Prometheus operator, separated by spaces. */}}
+{{- define "lockstep.monitoring" -}}
+{{- list (.Values.serviceMonitor.enabled | empty | ternary "" "ServiceMonitor") (.Values.prometheusRule.enabled | empty | ternary "" "PrometheusRule") | compact | join " " -}}
+{{- end }}
+
 {{/* A value as a string. Helm parses numbers in a values file as floats, which would print as 2e+06
 from a million up. */}}
 {{- define "lockstep.text" -}}

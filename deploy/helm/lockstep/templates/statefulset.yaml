@@ -8,6 +8,10 @@ metadata:
     {{- include "lockstep.labels" $ | nindent 4 }}
     # The label "founding" is on all pods, because a StatefulSet's selector is immutable.
     app.kubernetes.io/component: founding
+  {{- with include "lockstep.monitoring" . }}
+  # The next upgrade reads this, since it may lack the permission to look for these objects.
+  annotations: {lockstep/monitoring: {{ . }}}
+  {{- end }}
 spec:
   # All nodes are in one StatefulSet, including those that joined later. A StatefulSet restarts its
   # pods one at a time, but two would restart pods concurrently.
