@@ -118,7 +118,8 @@ func warnIfCAExpiresFirst(c *cobra.Command, o Options, made []string) error {
 	ca, own := signer.FirstToExpire(), time.Now().Add(o.Validity).UTC().Format(time.DateOnly)
 	if ends := ca.NotAfter.UTC().Format(time.DateOnly); ends < own {
 		fmt.Fprintf(c.ErrOrStderr(), "warning: the CA %q expires on %s, so the new certificates stop working then, "+
-			"not on %s; replace the CA before that date\n", ca.Subject, ends, own)
+			"not on %s; replace the CA before that date\n",
+			cmp.Or(ca.Subject.CommonName, ca.Subject.String()), ends, own)
 	}
 	return nil
 }
