@@ -27,7 +27,8 @@ func TestARevokedCertificateIsRefusedOnEveryAddress(t *testing.T) {
 			&x509.RevocationList{Number: big.NewInt(1), RevokedCertificateEntries: entries},
 			ca.Leaf, ca.PrivateKey.(crypto.Signer))
 		require.NoError(t, err)
-		require.NoError(t, os.WriteFile(f.File("crl"), pem.EncodeToMemory(&pem.Block{Type: "X509 CRL", Bytes: der}), 0o600))
+		text := pem.EncodeToMemory(&pem.Block{Type: "X509 CRL", Bytes: der})
+		require.NoError(t, os.WriteFile(f.File("crl"), text, 0o600))
 	}
 	writeList()
 	m := newGroup(t, 1, func(c *Config) {

@@ -18,7 +18,8 @@ func TestOnlyAllowedHostsAreAnswered(t *testing.T) {
 	public, admin := own.http, strings.TrimPrefix(own.adminURL, "http://")
 	ask := func(address, line, host, body string) (int, string) {
 		r, text := rawTo(t, address, fmt.Sprintf(
-			"%s HTTP/1.1\r\nHost: %s\r\nOrigin: http://%[2]s\r\nContent-Length: %d\r\n\r\n%s", line, host, len(body), body))
+			"%s HTTP/1.1\r\nHost: %s\r\nOrigin: http://%[2]s\r\nContent-Length: %d\r\n\r\n%s",
+			line, host, len(body), body))
 		return r.StatusCode, text
 	}
 	own.node.set(func(s *cluster.Status) {

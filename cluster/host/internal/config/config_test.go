@@ -47,7 +47,7 @@ func TestValidateNamesTheFieldItsValueAndWhatToDo(t *testing.T) {
 		{func(c *Config) { c.TLS.ClientCertificates = "sometimes" },
 			`tls.client-certificates is "sometimes": one of none, optional, required`},
 		{func(c *Config) { c.Server.AllowedHosts = []string{"*", "db:8081", "*.example.org"} },
-			`server.allowed-hosts is "*.example.org": write complete host names`},
+			`server.allowed-hosts is "*.example.org": write complete names`},
 		{func(c *Config) { c.Server.AllowedHosts = []string{"https://db"} }, `server.allowed-hosts is "https://db"`},
 		{func(c *Config) { c.TLS.CRL = "ca.crl" }, `tls.crl is "ca.crl": it needs TLS`},
 		{func(c *Config) { c.TLS.VersionMin = "1.1" }, `tls.version-min is "1.1": one of 1.2, 1.3`},

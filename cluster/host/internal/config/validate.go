@@ -197,7 +197,7 @@ func (c *Config) validateServer() error {
 	}
 	for _, name := range c.Server.AllowedHosts {
 		if name != "*" && strings.ContainsAny(name, "*/ ") {
-			return &ConfigError{"server.allowed-hosts", name, "write complete host names like db.example.org, or * for any"}
+			return &ConfigError{"server.allowed-hosts", name, "write complete names like db.example.org, or *"}
 		}
 	}
 	return nil
