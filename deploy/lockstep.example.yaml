@@ -88,6 +88,11 @@ tls:
   # Default: none. Values: PEM file.
   ca: ""
 
+  # Certificate revocation lists of those authorities; a client or peer with a revoked certificate
+  # can't connect.
+  # Default: none. Values: PEM or DER file.
+  crl: ""
+
   # Whether clients must present a certificate (peers always must); on a network, choose required or
   # use an access list.
   # Default: optional. Values: none, optional or required.
@@ -274,6 +279,12 @@ server:
   # Origins of web pages that may call this node from a browser.
   # Default: none. Values: like https://example.org, or *.
   cors-origins: []
+
+  # Host names that this node answers to over HTTP, which prevents DNS rebinding; IP addresses,
+  # localhost and the names in the nodes' addresses are always allowed; without any, every name is
+  # allowed.
+  # Default: none. Values: like db.example.org, or *.
+  allowed-hosts: []
 
   # The access list, which names the clients that may read, write and administer; without it, every
   # client may do everything.

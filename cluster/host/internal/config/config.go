@@ -82,6 +82,8 @@ type TLSConfig struct {
 	Certificate string `koanf:"certificate"`
 	Key         string `koanf:"key"` // PEM file
 	CA          string `koanf:"ca"`  // PEM file: the CAs of nodes and clients
+	// CRL is a PEM or DER file with certificate revocation lists of those CAs; default none.
+	CRL string `koanf:"crl"`
 	// ClientCertificates is "optional" (the default: a certificate is verified if a client presents
 	// one), "required", or "none" (clients are not asked for one). Peers always present theirs.
 	ClientCertificates string `koanf:"client-certificates"`
@@ -181,6 +183,10 @@ type ServerConfig struct {
 	FollowerReads bool `koanf:"follower-reads"`
 	// CORSOrigins are the web origins from which browsers may call; default none.
 	CORSOrigins []string `koanf:"cors-origins"`
+	// AllowedHosts are the host names that the node answers to over HTTP, besides IP addresses,
+	// localhost and the names in the nodes' addresses. If it is empty or has "*", any name is
+	// allowed, except on an admin address on loopback.
+	AllowedHosts []string `koanf:"allowed-hosts"`
 	// AccessFile is the path of the access list (see package access), which is reloaded when it
 	// changes. Without one, every client may do everything.
 	AccessFile string `koanf:"access-file"`

@@ -56,6 +56,9 @@ var settingDocs = map[string]Doc{
 		"PEM file"},
 	"tls.key": {"private key of the certificate", "PEM file"},
 	"tls.ca":  {"certificate authorities that may sign the certificates of nodes and clients", "PEM file"},
+	"tls.crl": {
+		"certificate revocation lists of those authorities; a client or peer with a revoked certificate can't connect",
+		"PEM or DER file"},
 	"tls.client-certificates": {
 		"whether clients must present a certificate (peers always must); on a network, choose required or use " +
 			"an access list",
@@ -148,6 +151,10 @@ var settingDocs = map[string]Doc{
 	"server.cors-origins": {
 		"origins of web pages that may call this node from a browser",
 		"like https://example.org, or *"},
+	"server.allowed-hosts": {
+		"host names that this node answers to over HTTP, which prevents DNS rebinding; IP addresses, localhost " +
+			"and the names in the nodes' addresses are always allowed; without any, every name is allowed",
+		"like db.example.org, or *"},
 	"server.access-file": {
 		"the access list, which names the clients that may read, write and administer; without it, every " +
 			"client may do everything",
