@@ -106,7 +106,10 @@ func (w *watchStream) create(q *pb.WatchCreateRequest) {
 		w.refuse(rpctypes.ErrCompacted.Error())
 		return
 	}
-	if err := w.node.Admit(w.ctx, q); err != nil {
+	if err := w.node.Admit(w.ctx, q); isUnavailable(err) {
+		w.fail(err) // the client opens the stream again, whereas a refused watch ends permanently
+		return
+	} else if err != nil {
 		w.refuse(Error(err).Error()) // clients match this text including gRPC's prefix
 		return
 	}
