@@ -120,5 +120,6 @@ func (s *Service) Admit(o Origin, from netip.Addr, key []byte, now time.Time) *F
 	case s.Access == nil:
 		return nil
 	}
+	o.Address = from
 	return s.Log.Denied(o, Authorize(o.Grant, o.Method, key))
 }

@@ -5,12 +5,15 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 )
 
 // HeaderRequestID is the HTTP header, and the gRPC metadata key, of a request's id in the log.
@@ -30,6 +33,33 @@ type RequestLog struct {
 	number atomic.Uint64
 
 	warnings, denials loglimit.Limiter // separate, so that an outage hides no denial
+	// The first denial of a client in each second is logged besides those that denials admits.
+	// Unknown clients are kept apart, so that many addresses hide no client of the access list.
+	deniedKnown, deniedUnknown recentClients
+}
+
+// recentClientsMax bounds a recentClients, and so the lines per second that it adds to the log.
+const recentClientsMax = 50
+
+// recentClients is the set of clients that were added in the current second.
+type recentClients struct {
+	mu      sync.Mutex
+	since   time.Time
+	clients []any
+}
+
+// add reports whether it has added a client, which it does if the client is new and there is room.
+func (r *recentClients) add(now time.Time, client any) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if now.Sub(r.since) >= time.Second {
+		r.since, r.clients = now, r.clients[:0]
+	}
+	if len(r.clients) == recentClientsMax || slices.Contains(r.clients, client) {
+		return false
+	}
+	r.clients = append(r.clients, client)
+	return true
 }
 
 // newRequestLog returns a log whose request ids include the start time, so that they differ between
@@ -95,7 +125,7 @@ func (l *RequestLog) Denied(o Origin, f *Failure) *Failure {
 	if f == nil {
 		return nil
 	}
-	if suppressed, ok := l.denials.Admit(time.Now(), ""); ok {
+	if suppressed, ok := l.admitDenial(o, time.Now()); ok {
 		caller := ""
 		if o.Grant != nil {
 			caller = o.Grant.Name
@@ -104,12 +134,30 @@ func (l *RequestLog) Denied(o Origin, f *Failure) *Failure {
 		if o.Grant == nil && o.Certificate != "" { // the operator may have forgotten its entry
 			args = append(args, "certificate", o.Certificate)
 		}
+		if o.Grant == nil && o.Address.IsValid() {
+			args = append(args, "address", o.Address.Unmap().String())
+		}
 		if o.RequestID != "" {
 			args = append(args, "request", o.RequestID)
 		}
 		l.warn("request denied", suppressed, args...)
 	}
 	return f
+}
+
+// admitDenial is admit for a denial. A client that repeats a request uses up only the lines that
+// all clients share, and not the first line of another client.
+func (l *RequestLog) admitDenial(o Origin, now time.Time) (suppressed int, ok bool) {
+	if o.Grant != nil {
+		ok = l.deniedKnown.add(now, o.Grant.Name)
+	} else { // the clients of a proxy share an address, so use what else distinguishes them
+		isLogin := o.Method == MethodAuthenticate
+		ok = l.deniedUnknown.add(now, [...]any{admission.ClientOf(nil, o.Address), o.Certificate, isLogin})
+	}
+	if ok {
+		return 0, true
+	}
+	return l.denials.Admit(now, "")
 }
 
 // Panic logs a panic in a handler. It is not rate-limited.

@@ -1,6 +1,8 @@
 package service
 
 import (
+	"net/netip"
+
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
@@ -43,7 +45,8 @@ type Origin struct {
 	Grant     *access.Grant // nil without an access list, and for a caller who is not on it
 	// Certificate is the common name that the caller presented, if any. It is set only for Admit.
 	Certificate string
-	RequestID   string // may be empty, except on HTTP
+	Address     netip.Addr // of the caller; set only by Admit, and for a login
+	RequestID   string     // may be empty, except on HTTP
 	// WaitForLeader becomes Request.WaitForLeader of the operation's writes and read barriers.
 	WaitForLeader bool
 }
