@@ -18,7 +18,7 @@ type authService struct {
 // Authenticate logs a client in. The password must be a token from the node's access list. The
 // response has another token for later calls.
 func (s authService) Authenticate(ctx context.Context, q *pb.AuthenticateRequest) (*pb.AuthenticateResponse, error) {
-	if err := s.node.Admit(ctx, q); err != nil { // guessed passwords count against the rate limit
+	if err := s.node.Admit(ctx, q); err != nil { // it limits the rate, and logs a wrong password
 		return nil, err
 	}
 	token, err := s.node.Authenticate(q.Name, q.Password)

@@ -15,9 +15,23 @@ import (
 type client struct {
 	name    string
 	address netip.Addr
-	// blocking selects the bucket of Wait. It is separate from that of Allow, since waiting
-	// messages keep their bucket empty and would starve the client's other calls.
-	blocking bool
+	purpose purpose
+}
+
+// purpose selects one of a client's buckets. They are separate, since waiting messages keep their
+// bucket empty and would starve the client's calls and logins.
+type purpose uint8
+
+const (
+	forCalls purpose = iota
+	forMessages
+	forLogins
+)
+
+// bucket is a token bucket with the number of goroutines that wait for it.
+type bucket struct {
+	*rate.Limiter
+	waiters int // guarded by RateLimiter.mu
 }
 
 // prefixBits is the part of an IPv6 address that identifies a client, since a host can use all
@@ -55,15 +69,23 @@ const clientsMax = 65536
 // visits all buckets.
 const sweepInterval = time.Second
 
+// waitersMax bounds the messages and logins that wait for a token. A bucket gets no more waiters
+// than there are free places, so one client's messages take at most half of them.
+const waitersMax = 1024
+
+// loginWaitMax is the longest time that a login waits for a token.
+const loginWaitMax = time.Second
+
 // RateLimiter has a token bucket for each recent client.
 type RateLimiter struct {
 	limit rate.Limit
 	burst int
 
 	mu        sync.Mutex
-	buckets   map[client]*rate.Limiter // at most clientsMax
+	buckets   map[client]*bucket // at most clientsMax
+	waiters   int                // of all buckets; at most waitersMax
 	lastSweep time.Time
-	overflow  *rate.Limiter // shared by new clients while buckets is full
+	overflow  *bucket // shared by new clients while buckets is full
 }
 
 // NewRateLimiter returns a limiter, or nil if perSecond is 0. A burst of 0 means perSecond.
@@ -74,22 +96,56 @@ func NewRateLimiter(perSecond, burst int) *RateLimiter {
 	if burst == 0 {
 		burst = perSecond
 	}
-	r := &RateLimiter{limit: rate.Limit(perSecond), burst: burst, buckets: map[client]*rate.Limiter{}}
+	r := &RateLimiter{limit: rate.Limit(perSecond), burst: burst, buckets: map[client]*bucket{}}
 	r.overflow = r.newBucket()
 	return r
 }
 
-func (r *RateLimiter) newBucket() *rate.Limiter { return rate.NewLimiter(r.limit, r.burst) }
+func (r *RateLimiter) newBucket() *bucket { return &bucket{Limiter: rate.NewLimiter(r.limit, r.burst)} }
 
 // Allow takes one of the client's tokens, and returns false if there is none.
 func (r *RateLimiter) Allow(c client, now time.Time) bool {
 	return r.bucketOf(c, now).AllowN(now, 1)
 }
 
-// Wait blocks until it can take one of the client's tokens. It returns false if ctx ends first.
+// Wait blocks until it can take a token for a message of a stream. It returns false if ctx ends
+// first, and at once if too many are waiting. The time has no bound, since a refusal ends the
+// stream, and its client then sends all its messages again.
 func (r *RateLimiter) Wait(ctx context.Context, c client) bool {
-	c.blocking = true
-	token := r.bucketOf(c, time.Now()).Reserve()
+	c.purpose = forMessages
+	return r.wait(ctx, c, rate.InfDuration)
+}
+
+// WaitForLogin is Wait for a login. It also returns false at once if the login would have to wait
+// for longer than loginWaitMax.
+func (r *RateLimiter) WaitForLogin(ctx context.Context, c client) bool {
+	c.purpose = forLogins
+	return r.wait(ctx, c, loginWaitMax)
+}
+
+func (r *RateLimiter) wait(ctx context.Context, c client, waitMax time.Duration) bool {
+	b := r.bucketOf(c, time.Now())
+	r.mu.Lock()
+	// Decide before reserving: to cancel a reservation does not always return its token, so refused
+	// callers would delay later ones.
+	now := time.Now()
+	seconds := (1 - b.TokensAt(now)) / float64(r.limit)
+	if seconds > waitMax.Seconds() || seconds > 0 && b.waiters >= waitersMax-r.waiters {
+		r.mu.Unlock()
+		return false
+	}
+	token := b.ReserveN(now, 1)
+	if seconds <= 0 {
+		r.mu.Unlock()
+		return true
+	}
+	b.waiters, r.waiters = b.waiters+1, r.waiters+1
+	r.mu.Unlock()
+	defer func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		b.waiters, r.waiters = b.waiters-1, r.waiters-1
+	}()
 	select {
 	case <-time.After(token.Delay()):
 		return true
@@ -99,7 +155,7 @@ func (r *RateLimiter) Wait(ctx context.Context, c client) bool {
 	}
 }
 
-func (r *RateLimiter) bucketOf(c client, now time.Time) *rate.Limiter {
+func (r *RateLimiter) bucketOf(c client, now time.Time) *bucket {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	b, ok := r.buckets[c]
