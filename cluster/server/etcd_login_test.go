@@ -2,10 +2,14 @@ package server
 
 import (
 	"context"
+	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
@@ -84,4 +88,40 @@ func TestAWatchThatMayNotWaitForTheRateEndsItsStream(t *testing.T) {
 		}()
 	}
 	requireRetryAdvice(t, <-ended)
+}
+
+// While the nodes get an access list in turn, clientv3 logs in on one and calls the next.
+func TestALoginOnANodeWithoutAListWorksOnANodeWithOne(t *testing.T) {
+	password := access.NewToken()
+	_, open := startWithEtcd(t, nil)
+	_, guarded := startWithEtcd(t, func(o *Options) {
+		o.Access = openAccessList(t, fmt.Sprintf("- {name: app, role: read, token: %q}", access.Hash(password)))
+	})
+	c := etcdpb.NewAuthClient(open.dial())
+	for password, want := range map[string]error{password: nil, access.NewToken(): rpctypes.ErrGRPCInvalidAuthToken} {
+		login, err := c.Authenticate(background(t), &etcdpb.AuthenticateRequest{Name: "app", Password: password})
+		require.NoError(t, err)
+		require.NotContains(t, login.Token, password)
+		for g, want := range map[*testServer]error{open: nil, guarded: want} {
+			_, err = etcdpb.NewKVClient(g.dial()).Range(contextWithToken(t, login.Token),
+				&etcdpb.RangeRequest{Key: []byte("k")})
+			require.ErrorIs(t, err, want)
+		}
+	}
+
+	// In all else the node is like an etcd without authentication.
+	for _, password := range []string{"", "chosen by a person", password + strings.Repeat("x", 256)} {
+		require.ErrorIs(t, logIn(t, c, password), rpctypes.ErrGRPCAuthNotEnabled)
+	}
+	auth, err := c.AuthStatus(background(t), &etcdpb.AuthStatusRequest{})
+	require.NoError(t, err)
+	require.False(t, auth.Enabled)
+}
+
+func openAccessList(t *testing.T, text string) *access.List {
+	file := filepath.Join(t.TempDir(), "access.yaml")
+	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
+	list, err := access.Open(file)
+	require.NoError(t, err)
+	return list
 }

@@ -69,6 +69,16 @@ func (l *List) Login(password string) (token string, ok bool) {
 	return sealLogin(digestOf(password), password), true
 }
 
+// UncheckedLogin returns a login token on a node that has no access list, if password has the form
+// that NewToken gives it. Other nodes accept the login token if their list has the password. Other
+// passwords get none, since one that a person chose could be guessed from its login token.
+func UncheckedLogin(password string) (token string, ok bool) {
+	if !strings.HasPrefix(password, tokenPrefix) || len(password) > tokenBytesMax {
+		return "", false
+	}
+	return sealLogin(digestOf(password), password), true
+}
+
 // sealLogin returns a login token for the entry with the hash d.
 func sealLogin(d digest, password string) string {
 	padded := make([]byte, (len(password)/loginPadBytes+1)*loginPadBytes)

@@ -86,13 +86,17 @@ func (n etcdNode) MayUse(ctx context.Context, lease uint64, write bool) error {
 
 // Authenticate accepts a token of the access list as the password, and ignores the name. It returns
 // a login token, since clients log their tokens, and a password need not fit into a header.
+//
+// A node without a list also returns one for a token of Lockstep. While the nodes get their list in
+// turn, a client may log in here and send its next call to a node that has the list.
 func (n etcdNode) Authenticate(_, password string) (string, error) {
-	if n.s.Access == nil {
-		return "", rpctypes.ErrGRPCAuthNotEnabled
+	login, refusal := access.UncheckedLogin, rpctypes.ErrGRPCAuthNotEnabled
+	if n.s.Access != nil {
+		login, refusal = n.s.Access.Login, rpctypes.ErrGRPCAuthFailed
 	}
-	token, ok := n.s.Access.Login(password)
+	token, ok := login(password)
 	if !ok {
-		return "", rpctypes.ErrGRPCAuthFailed
+		return "", refusal
 	}
 	// clientv3 logs in on one node and opens its stream on the next. If that is of an earlier
 	// release and refuses the token, the client ends all its watches.
