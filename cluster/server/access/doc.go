@@ -10,9 +10,10 @@
 //     token: sha256:5e88489...     # or certificate: the common name of a client certificate
 //     role: write                  # read, write or admin; each includes those before it
 //     prefix: orders/              # other keys are refused; without it all keys are allowed
+//     read-prefix: prices/         # keys that it may also read, but not write
 //     compact: true                # may compact the history without being an admin of all keys
 //
-// The prefix may also be a list, such as [orders/, invoices/].
+// Both kinds of prefix may also be a list, such as [orders/, invoices/].
 //
 // Tokens are 32 random bytes, so they cannot be guessed however fast the hash is. That is why the
 // file stores their plain SHA-256. A slow, salted hash protects passwords that people choose, and

@@ -46,6 +46,9 @@ type Grant struct {
 	Name     string
 	role     Role
 	prefixes [][]byte // at least one; the empty prefix allows all keys
+	// readable is prefixes followed by those that the caller may only read. It is nil if there are
+	// none of these.
+	readable [][]byte
 	compact  bool
 }
 
@@ -53,7 +56,7 @@ type Grant struct {
 func (g *Grant) Role() Role { return g.role }
 
 // Prefixes returns the key prefixes to which the caller is restricted, or nil if it may use all
-// keys.
+// keys. See also ReadPrefixes.
 func (g *Grant) Prefixes() (prefixes []string) {
 	for _, p := range g.prefixes {
 		if len(p) == 0 {
@@ -64,14 +67,34 @@ func (g *Grant) Prefixes() (prefixes []string) {
 	return prefixes
 }
 
+// ReadPrefixes returns the key prefixes that the caller may read besides those of Prefixes. The
+// empty prefix allows all keys.
+func (g *Grant) ReadPrefixes() (prefixes []string) {
+	for _, p := range g.prefixesFor(Read)[len(g.prefixes):] {
+		prefixes = append(prefixes, string(p))
+	}
+	return prefixes
+}
+
+// prefixesFor returns the prefixes of the keys for which the caller has the role need.
+func (g *Grant) prefixesFor(need Role) [][]byte {
+	switch {
+	case g.role < need:
+		return nil
+	case need == Read && g.readable != nil:
+		return g.readable
+	}
+	return g.prefixes
+}
+
 // Allows reports whether the caller's role is `need` or a higher one. It ignores the prefixes to
 // which the caller may be restricted.
 func (g *Grant) Allows(need Role) bool { return g.role >= need }
 
 // AllowsKey reports whether the caller's role is `need` or a higher one, and key begins with a
-// prefix that the caller may use.
+// prefix that the caller may use in that role.
 func (g *Grant) AllowsKey(need Role, key []byte) bool {
-	return g.role >= need && slices.ContainsFunc(g.prefixes, func(p []byte) bool { return bytes.HasPrefix(key, p) })
+	return slices.ContainsFunc(g.prefixesFor(need), func(p []byte) bool { return bytes.HasPrefix(key, p) })
 }
 
 // AllowsCompact reports whether the caller may compact the history, which is that of all keys.

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 
@@ -18,7 +20,7 @@ import (
 const (
 	fileBytesMax = 4 << 20
 	entriesMax   = 10_000
-	prefixesMax  = 64 // of one entry
+	prefixesMax  = 64 // of one field of an entry
 )
 
 // List is an access list that can be reloaded. Its methods are safe for concurrent use, except that
@@ -38,6 +40,7 @@ type table struct {
 	tokens       map[digestPrefix][]tokenGrant
 	certificates map[string]*Grant
 	logins       map[loginID]loginGrant
+	warnings     []string // at most one for each entry
 }
 
 // digestPrefix is the map key for a token's digest. The complete digest is then compared in
@@ -59,23 +62,41 @@ type entry struct {
 	Role        Role    `yaml:"role"`
 	// Prefix is one prefix or a list of them. It is a yaml.Node also because a string could not
 	// distinguish an absent field from one without a value.
-	Prefix  yaml.Node `yaml:"prefix"`
-	Compact bool      `yaml:"compact"`
+	Prefix     yaml.Node `yaml:"prefix"`
+	ReadPrefix yaml.Node `yaml:"read-prefix"` // like Prefix, for keys that the caller may only read
+	Compact    bool      `yaml:"compact"`
 }
 
-// prefixes returns the prefixes of the keys that the caller may use. The empty prefix allows all
-// keys.
-func (e *entry) prefixes() ([][]byte, error) {
+// grant returns the permissions that the entry gives.
+func (e *entry) grant() (*Grant, error) {
+	prefixes, err := parsePrefixes(&e.Prefix)
+	g := &Grant{Name: e.Name, role: e.Role, prefixes: prefixes, compact: e.Compact}
+	if err != nil || e.ReadPrefix.IsZero() {
+		return g, err
+	}
+	if g.Prefixes() == nil { // its author expects a restriction, and there would be none
+		return nil, errors.New("it has a read-prefix, but may use all keys: give it a prefix as well")
+	}
+	if prefixes, err = parsePrefixes(&e.ReadPrefix); err != nil {
+		return nil, fmt.Errorf("read-prefix: %w", err)
+	}
+	g.readable = slices.Concat(g.prefixes, prefixes)
+	return g, nil
+}
+
+// parsePrefixes parses a field with one prefix or a list of them. For an absent field it returns
+// the empty prefix, which allows all keys.
+func parsePrefixes(field *yaml.Node) ([][]byte, error) {
 	var all []string
-	switch e.Prefix.ShortTag() {
+	switch field.ShortTag() {
 	case "!!null":
-		if !e.Prefix.IsZero() {
+		if !field.IsZero() {
 			return nil, errors.New(`its prefix has no value: leave the field out, or write "", to allow all keys`)
 		}
 		all = []string{""}
 	case "!!seq":
 		var items []*string // the decoder would drop an item without a value from a []string
-		if err := e.Prefix.Decode(&items); err != nil {
+		if err := field.Decode(&items); err != nil {
 			return nil, err
 		}
 		if len(items) == 0 || len(items) > prefixesMax {
@@ -89,7 +110,7 @@ func (e *entry) prefixes() ([][]byte, error) {
 		}
 	default:
 		all = make([]string, 1)
-		if err := e.Prefix.Decode(&all[0]); err != nil {
+		if err := field.Decode(&all[0]); err != nil {
 			return nil, err
 		}
 	}
@@ -133,6 +154,19 @@ func (l *List) OnLoad(callback func()) {
 		}
 		callback()
 	})
+}
+
+// Warnings returns the likely mistakes in the most recently loaded list, in the order of the file.
+func (l *List) Warnings() []string { return slices.Clone(l.current.Load().warnings) }
+
+// PrefixWarning returns a warning if a prefix looks like a pattern, and otherwise "". Such a prefix
+// is valid, since a key may contain any byte.
+func PrefixWarning(prefix string) string {
+	if before, _, found := strings.Cut(prefix, "*"); found {
+		return fmt.Sprintf("the * in the prefix %q is no wildcard, and matches only itself; did you mean %q?",
+			prefix, before)
+	}
+	return ""
 }
 
 func readTable(file string) (*table, error) {
@@ -187,8 +221,7 @@ func parseTable(text []byte) (*table, error) {
 }
 
 func (t *table) add(e *entry) error {
-	prefixes, err := e.prefixes()
-	grant := &Grant{Name: e.Name, role: e.Role, prefixes: prefixes, compact: e.Compact}
+	grant, err := e.grant()
 	switch {
 	case err != nil:
 		return err
@@ -207,6 +240,12 @@ func (t *table) add(e *entry) error {
 		t.logins[id] = loginGrant{key, tokenGrant{*e.Token, grant}}
 	default:
 		t.certificates[e.Certificate] = grant
+	}
+	for _, p := range grant.prefixesFor(Read) {
+		if warning := PrefixWarning(string(p)); warning != "" {
+			t.warnings = append(t.warnings, fmt.Sprintf("entry %q: %s", e.Name, warning))
+			break
+		}
 	}
 	return nil
 }

@@ -72,3 +72,35 @@ func TestSetsOfKeys(t *testing.T) {
 		}
 	}
 }
+
+func TestReadPrefixes(t *testing.T) {
+	for readPrefix, readable := range map[string][]string{
+		"b/": {"a/w/1", "b/1"}, "[a/, b/]": {"a/1", "a/w/1", "b/1"}, `""`: {"a/1", "a/w/1", "b/1", "c"},
+	} {
+		g := open(t, "- {name: a, certificate: a, role: admin, prefix: a/w/, read-prefix: "+readPrefix+"}").
+			Certified("a")
+		for _, key := range []string{"a/1", "a/w/1", "b/1", "c"} {
+			only := func(from []byte) []byte {
+				if key < string(from) {
+					return nil
+				}
+				return []byte(key)
+			}
+			for need, want := range map[Role]bool{
+				Read: slices.Contains(readable, key), Write: key == "a/w/1", Admin: key == "a/w/1",
+			} {
+				require.Equal(t, want, g.AllowsKey(need, []byte(key)), "%s: %v %s", readPrefix, need, key)
+				require.Equal(t, want, g.AllowsRange(need, []byte(key), []byte(key+"z")))
+				require.Equal(t, want, g.AllowsKeys(need, only))
+			}
+		}
+		require.Equal(t, []string{"a/w/"}, g.Prefixes())
+		require.False(t, g.AllowsCompact())
+	}
+	for fields, want := range map[string]string{
+		"read-prefix: a": "may use all keys", `prefix: "", read-prefix: a`: "may use all keys",
+		"prefix: a, read-prefix: ": "read-prefix: its prefix has no value", "prefix: a, read-prefix: []": "0 prefixes",
+	} {
+		require.ErrorContains(t, Check([]byte(reader+fields+"}")), want, fields)
+	}
+}

@@ -15,7 +15,7 @@ func (g *Grant) AllowsRange(need Role, key, end []byte) bool {
 	if len(end) == 0 {
 		return g.AllowsKey(need, key)
 	}
-	return g.role >= need && slices.ContainsFunc(g.prefixes, func(prefix []byte) bool {
+	return slices.ContainsFunc(g.prefixesFor(need), func(prefix []byte) bool {
 		if len(prefix) == 0 || !bytes.HasPrefix(key, prefix) {
 			return len(prefix) == 0
 		}
@@ -28,15 +28,16 @@ func (g *Grant) AllowsRange(need Role, key, end []byte) bool {
 // returns the set's first key that is not below its argument, or nil. AllowsKeys skips the other
 // keys of a prefix, so it calls next at most once more than the caller has prefixes.
 func (g *Grant) AllowsKeys(need Role, next func(from []byte) []byte) bool {
+	prefixes := g.prefixesFor(need)
 	for key := next(nil); key != nil; {
-		at := slices.IndexFunc(g.prefixes, func(p []byte) bool { return bytes.HasPrefix(key, p) })
-		if at < 0 || g.role < need {
+		at := slices.IndexFunc(prefixes, func(p []byte) bool { return bytes.HasPrefix(key, p) })
+		if at < 0 {
 			return false
 		}
-		if len(g.prefixes[at]) == 0 {
+		if len(prefixes[at]) == 0 {
 			break
 		}
-		end := kv.PrefixEnd(g.prefixes[at])
+		end := kv.PrefixEnd(prefixes[at])
 		if isUnbounded(end) {
 			break
 		}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
+	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 )
 
@@ -158,6 +159,17 @@ func (l *RequestLog) admitDenial(o Origin, now time.Time) (suppressed int, ok bo
 		return 0, true
 	}
 	return l.denials.Admit(now, "")
+}
+
+// warnOfAccessList logs the likely mistakes in an access list, now and after each reload.
+func (l *RequestLog) warnOfAccessList(list *access.List) {
+	warn := func() {
+		for _, warning := range list.Warnings() {
+			l.Logger.Warn("the access file may have a mistake", "warning", warning)
+		}
+	}
+	list.OnLoad(warn)
+	warn()
 }
 
 // Panic logs a panic in a handler. It is not rate-limited.

@@ -57,6 +57,9 @@ func New(o Options) (*Service, error) {
 	s.Leaving = admission.NewBudget("unsent responses", o.SendingBytesMax, o.BodyTimeout, grace)
 	s.Admission.AllowLongKeys(s.MayHoldLongKeys)
 	s.Log = newRequestLog(o.Logger, s.NodeID, time.Now())
+	if o.Access != nil {
+		s.Log.warnOfAccessList(o.Access)
+	}
 	s.Watches.init(s)
 	if o.Registerer != nil {
 		err = cmp.Or(o.Registerer.Register(&s.Watches), o.Registerer.Register(

@@ -21,7 +21,7 @@ import (
 
 // NewTokenCommand returns `lockstep token`.
 func NewTokenCommand() *cobra.Command {
-	var file, prefix string
+	var file, prefix, readPrefix string
 	role := access.Read
 	c := &cobra.Command{
 		Use:   "token NAME",
@@ -44,13 +44,25 @@ header "Authorization: Bearer TOKEN".`,
 			if file == "-" {
 				return cli.Usagef(c, "--file - is no file: the list is read and then extended, so name one")
 			}
-			if strings.Contains(prefix, ",") {
-				fmt.Fprintf(c.ErrOrStderr(), "warning: %q is one prefix; for several, write them as a list in the file\n",
-					prefix)
+			hasReadPrefix := c.Flags().Changed("read-prefix")
+			if hasReadPrefix && prefix == "" {
+				return cli.Usagef(c, "--read-prefix needs --prefix: without that the client may use all keys")
+			}
+			for _, p := range []string{prefix, readPrefix} {
+				if strings.Contains(p, ",") {
+					fmt.Fprintf(c.ErrOrStderr(),
+						"warning: %q is one prefix; for several, write them as a list in the file\n", p)
+				}
+				if warning := access.PrefixWarning(p); warning != "" {
+					fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
+				}
 			}
 			token := access.NewToken()
 			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n",
 				yamlString(args[0]), access.Hash(token), role, yamlString(prefix))
+			if hasReadPrefix { // earlier releases refuse a list with this field
+				entry += fmt.Sprintf("  read-prefix: %s\n", yamlString(readPrefix))
+			}
 			if err := appendAccessEntry(file, entry); err != nil {
 				return err
 			}
@@ -61,7 +73,8 @@ header "Authorization: Bearer TOKEN".`,
 	c.Flags().TextVar(&role, "role", access.Read,
 		"read, write or admin; admin may also change members and the leader, and save backups")
 	c.Flags().StringVar(&prefix, "prefix", "", "allow only keys with this prefix")
-	input.Once(c.Flags(), "file", "prefix")
+	c.Flags().StringVar(&readPrefix, "read-prefix", "", "besides --prefix, allow reading the keys with this prefix")
+	input.Once(c.Flags(), "file", "prefix", "read-prefix")
 	return c
 }
 
