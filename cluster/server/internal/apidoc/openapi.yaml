@@ -1083,6 +1083,10 @@ components:
             prefixes:
               type: array
               items: { type: string }
+            read_prefixes:
+              type: array
+              description: further prefixes, which the caller may only read
+              items: { type: string }
         leader:
           type: object
           required: [node, term]

@@ -84,6 +84,8 @@ type CallerDocument struct {
 	Name     string   `json:"name"`
 	Role     string   `json:"role"`
 	Prefixes []string `json:"prefixes,omitempty"` // empty if all keys are allowed
+	// ReadPrefixes are further prefixes, which the caller may only read.
+	ReadPrefixes []string `json:"read_prefixes,omitempty"`
 }
 
 // writeProblem responds with a problem document. Unlike fail, it neither counts nor logs a failure.
@@ -127,7 +129,8 @@ func (x *exchange) completeDocument(p *service.Failure, d *ProblemDocument) {
 	}
 	switch g := x.Grant; {
 	case p.Reason == kvpb.Reason_REASON_PERMISSION_DENIED && g != nil:
-		d.Caller = &CallerDocument{Name: g.Name, Role: g.Role().String(), Prefixes: g.Prefixes()}
+		d.Caller = &CallerDocument{Name: g.Name, Role: g.Role().String(), Prefixes: g.Prefixes(),
+			ReadPrefixes: g.ReadPrefixes()}
 	case p.Reason == kvpb.Reason_REASON_UNAUTHENTICATED && d.Detail == "":
 		d.Detail = "Send a token that is on the access list, in the header Authorization: Bearer TOKEN."
 	}

@@ -18,7 +18,8 @@ import (
 func testToken(t *testing.T, b tab) {
 	admin, reader, file := access.NewToken(), access.NewToken(), filepath.Join(t.TempDir(), "access.yaml")
 	require.NoError(t, os.WriteFile(file, fmt.Appendf(nil,
-		"- {name: ops, token: %q, role: admin}\n- {name: shop, token: %q, role: read, prefix: [orders/, carts/]}\n",
+		"- {name: ops, token: %q, role: admin}\n- {name: shop, token: %q, role: read, "+
+			"prefix: [orders/, carts/], read-prefix: prices/}\n",
 		access.Hash(admin), access.Hash(reader)), 0o600))
 	n := startNode(t, func(n *node) { n.config.Server.AccessFile, n.token = file, admin })
 	n.put("orders/1", "tea")
@@ -35,7 +36,7 @@ func testToken(t *testing.T, b tab) {
 	b.awaitText("#sign-in-error", "does not accept the token")
 	signIn(" " + reader + " ")
 	b.awaitText("#tree-message", "This token (shop, role read) may not list all keys")
-	b.awaitAll("#tree-message a", "orders/", "carts/")
+	b.awaitAll("#tree-message a", "orders/", "carts/", "prices/")
 	b.click("#tree-message a")
 	b.awaitLive()
 	b.edit("orders/1", "pot")

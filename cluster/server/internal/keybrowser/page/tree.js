@@ -107,7 +107,8 @@ function rowRemark(row, parent) {
 function treeMessage() {
   if (tree.error?.kind === "permission-denied") {
     const refusal = explain(tree.error, place.prefix ? "list this prefix" : "list all keys");
-    const prefixes = (tree.error.caller?.prefixes ?? []).map(fromText);
+    const caller = tree.error.caller;
+    const prefixes = [...caller?.prefixes ?? [], ...caller?.read_prefixes ?? []].map(fromText);
     if (prefixes.length === 0) return refusal + " Enter a prefix that it may read in the field above.";
     const links = prefixes.map(prefix => el("p", {}, el("a", {href: hrefOf({prefix})}, showName(prefix))));
     return [el("p", {}, refusal + " It has access to these prefixes:"), links];
