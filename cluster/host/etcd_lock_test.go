@@ -365,23 +365,27 @@ func TestUnlockWakesOneWaiter(t *testing.T) {
 	require.Contains(t, c.metrics(), fmt.Sprintf("lockstep_watch_changes_total %d\n", waiters))
 }
 
-// BenchmarkLockQueue measures the time from one holder to the next, for queues of several lengths.
+// BenchmarkLockQueue measures the CPU time, of the node and its client together, that a waiter
+// needs to join a queue and to pass the lock on. Neither should depend on the queue's length.
 func BenchmarkLockQueue(b *testing.B) {
-	for _, waiters := range []int{100, 1000, 10_000} {
-		b.Run(fmt.Sprint(waiters), func(b *testing.B) {
+	for _, waiters := range []int{500, 5000} {
+		b.Run(fmt.Sprintf("waiters=%d", waiters), func(b *testing.B) {
 			c, ctx := newGroup(b, 1, nil).withEtcd().start().leader().locks(), b.Context()
 			for id := range int64(waiters + 1) {
 				_, err := c.LeaseGrant(ctx, &pb.LeaseGrantRequest{ID: id + 1, TTL: 3600})
 				require.NoError(b, err)
 			}
+			var joining, passing time.Duration
 			for b.Loop() {
-				b.StopTimer()
 				require.NoError(b, c.lock(ctx, 1))
+				began := cpuTime(b)
 				drain := c.queueWaiters(ctx, waiters)
-				b.StartTimer()
+				joined := cpuTime(b)
 				drain()
+				joining, passing = joining+joined-began, passing+cpuTime(b)-joined
 			}
-			b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N*waiters), "µs/holder")
+			b.ReportMetric(float64(joining.Microseconds())/float64(b.N*waiters), "cpu-µs/join")
+			b.ReportMetric(float64(passing.Microseconds())/float64(b.N*waiters), "cpu-µs/pass")
 		})
 	}
 }
