@@ -85,6 +85,8 @@ type service struct {
 	// acknowledgedRevision is the highest revision that this node has returned to a client for a
 	// write or a single-key read. Serializable reads wait until it is applied; see catchUp.
 	acknowledgedRevision atomic.Uint64
+
+	queues queueIndexes // of locks and elections
 }
 
 // Register adds etcd's services to a gRPC server, whose codec must be able to encode a Page. name
