@@ -115,7 +115,7 @@ func (s electionService) Leader(ctx context.Context, q *lockpb.LeaderRequest) (*
 // findLeader returns the first key of an election's queue, or nil if that is empty, and the
 // revision at which it read that.
 func (s electionService) findLeader(ctx context.Context, name []byte) (leader *kv.KeyValue, _ uint64, _ error) {
-	queue, err := s.readQueue(ctx, name)
+	queue, err := s.readQueue(ctx, name, nil)
 	for i := range queue.Items {
 		if leader == nil || queue.Items[i].CreateRevision < leader.CreateRevision {
 			leader = new(queue.Items[i]) // a copy, which does not keep the queue in memory
@@ -135,6 +135,7 @@ func (s electionService) leaderResponse(leader *kv.KeyValue, revision uint64) *l
 func (s electionService) Observe(q *lockpb.LeaderRequest,
 	stream grpc.ServerStreamingServer[lockpb.LeaderResponse]) error {
 	ctx := stream.Context()
+	defer s.queues.retain(q.Name)()
 	var last kv.KeyValue // the key and mod revision of the last response
 	var sendErr error
 	send := func(leader *kv.KeyValue, revision uint64) bool {

@@ -18,7 +18,7 @@ import (
 
 // A lock or an election is a queue of keys, the same as in clientv3's package concurrency: each
 // participant writes NAME/LEASE, and the key with the lowest create revision holds the lock. A node
-// keeps no other state, so a waiter can continue on any node.
+// keeps only a cache of that order, so a waiter can continue on any node.
 
 const (
 	// defaultLeaseSeconds is the TTL of the lease that is granted for a request without one.
@@ -105,6 +105,7 @@ func (w *waiter) wait(ctx context.Context) (revision uint64, err error) {
 	if n, ok := w.node.(requestReleaser); ok {
 		n.ReleaseRequest(ctx)
 	}
+	defer w.queues.retain(w.name)()
 	detached := context.WithoutCancel(ctx)
 	predecessor, revision, err := w.findPredecessor(detached)
 	if predecessor == nil && w.existed {
@@ -130,7 +131,7 @@ func (w *waiter) wait(ctx context.Context) (revision uint64, err error) {
 // which it read that. A nil key without an error means that the waiter holds the lock, for
 // which findPredecessor may have called rewrite.
 func (w *waiter) findPredecessor(ctx context.Context) (key []byte, revision uint64, err error) {
-	queue, err := w.readQueue(ctx, w.name)
+	queue, err := w.readQueue(ctx, w.name, w.key)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -185,9 +186,10 @@ func (w *waiter) dequeue(ctx context.Context) {
 	})
 }
 
-// readQueue reads all keys of a lock or an election linearizably. It checks the access list again,
-// which may have changed during a wait. Unlike readRange it holds no reservation afterwards.
-func (s *service) readQueue(ctx context.Context, name []byte) (queue kv.RangeResult, err error) {
+// readQueue reads keys of a lock or an election linearizably: at least own and the key before it,
+// or the first key if own is nil. It checks the access list again, which may have changed during a
+// wait. Unlike readRange it holds no reservation afterwards.
+func (s *service) readQueue(ctx context.Context, name, own []byte) (queue kv.RangeResult, err error) {
 	var r kv.Range
 	r.Key, r.End = queueRange(name)
 	if err := s.node.Permit(ctx, &pb.RangeRequest{Key: r.Key, RangeEnd: r.End}); err != nil {
@@ -196,6 +198,10 @@ func (s *service) readQueue(ctx context.Context, name []byte) (queue kv.RangeRes
 	err = s.retry(ctx, func() error {
 		if err := s.node.Linearize(ctx); err != nil {
 			return err
+		}
+		var ok bool
+		if queue, ok = s.readIndexed(name, own); ok {
+			return nil
 		}
 		keys, err := s.countKeysAbove(&r, s.knobs.EtcdUnreservedKeys.Or(streamKeysMax))
 		if err != nil {
@@ -208,10 +214,28 @@ func (s *service) readQueue(ctx context.Context, name []byte) (queue kv.RangeRes
 			}
 			defer release()
 		}
-		queue, err = s.node.Range(&r)
+		// An index needs the store's history, which begins with version 2.
+		if queue, err = s.node.Range(&r); err == nil && s.node.Machine().Version() > 1 {
+			s.queues.build(name, queue)
+		}
 		return err
 	})
 	return queue, err
+}
+
+// readIndexed reads only the keys that readQueue must return. ok is false if the queue has no
+// index, or if the index's revision can no longer be read.
+func (s *service) readIndexed(name, own []byte) (queue kv.RangeResult, ok bool) {
+	keys, revision, ok := s.queues.find(s.node.Machine(), name, own)
+	for _, key := range keys {
+		one, err := s.node.Range(&kv.Range{Key: key, Revision: revision})
+		if err != nil {
+			return queue, false
+		}
+		queue.Items = append(queue.Items, one.Items...)
+	}
+	queue.Revision = revision
+	return queue, ok
 }
 
 // follow calls visit with each change of a watch and the revision of its batch, until visit returns
