@@ -62,6 +62,8 @@ var all = []workload{
 	{"watches", 75, false, (*Clients).runWatches},
 	{"leases", 30, false, (*Clients).runLeases},
 	{"locks", 25, false, (*Clients).runLocks},
+	{"lock-queue", 15, true, (*Clients).runLockQueue},
+	{"responses", 20, true, (*Clients).runResponses},
 	{"bulk", 20, true, (*Clients).runBulk},
 	{"crowd", 15, true, (*Clients).runCrowd},
 	{"backups", 30, false, (*Clients).runBackups},
@@ -70,6 +72,7 @@ var all = []workload{
 	{"operator", 30, true, (*Clients).runOperator},
 	{"quiet", 5, true, nil},
 	{"intruder", 50, false, (*Clients).runIntruder},
+	{"logins", 50, true, (*Clients).runLogins},
 	{"revocation", 50, false, (*Clients).runRevocation},
 	{"certificates", 50, false, (*Clients).runCertificates},
 }
@@ -79,7 +82,8 @@ func Draw(r *rand.Rand, tls, access bool) (names []string) {
 	for _, w := range all {
 		switch {
 		case r.IntN(100) >= w.percent, w.heavy && slices.Contains(names, "coordination"):
-		case !access && (w.name == "intruder" || w.name == "revocation"), !tls && w.name == "certificates":
+		case !access && slices.Contains([]string{"intruder", "logins", "revocation"}, w.name):
+		case !tls && w.name == "certificates":
 		default:
 			names = append(names, w.name)
 		}

@@ -18,7 +18,7 @@ import (
 var gatewayPaths = map[string]string{
 	"Range": "kv/range", "Put": "kv/put", "DeleteRange": "kv/deleterange", "Txn": "kv/txn", "Watch": "watch",
 	"LeaseGrant": "lease/grant", "LeaseRevoke": "lease/revoke", "LeaseKeepAlive": "lease/keepalive",
-	"LeaseTimeToLive": "lease/timetolive", "Snapshot": "maintenance/snapshot",
+	"LeaseTimeToLive": "lease/timetolive", "Snapshot": "maintenance/snapshot", "Authenticate": "auth/authenticate",
 }
 
 // gateway is a grpc.ClientConnInterface that uses the JSON gateway of a node. So the same code can
