@@ -13,11 +13,12 @@
 //     by key, so both are done here.
 //   - Transactions (txn.go, txn_evaluator.go). Those that only read are evaluated here, without the
 //     Raft log.
+//   - Large responses (response_parts.go, watch_deferred.go). They are sent in parts.
 //   - Watches (watch_stream.go, watch_state.go). Many share one stream, and one response reports
 //     the progress of all.
 //
-// The Lock and Election services (lock.go, election.go, lock_queue.go) are the exception: a call
-// writes a key, and then watches the keys before it.
+// The Lock and Election services (lock.go, election.go, lock_queue.go, lock_index.go) are the
+// exception: a call writes a key, and then watches the keys before it.
 //
 // The simulator runs all handlers, so their goroutines, timers and waits go through scheduler.go.
 package etcd

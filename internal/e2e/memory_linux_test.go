@@ -21,6 +21,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"golang.org/x/net/http2"
@@ -303,16 +304,14 @@ func TestNoCallerExhaustsANode(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			n := node
 			n.T = t
-			eventually(t, "the node serves again", func() bool {
-				_, err := n.kv.Range(t.Context(), somePage)
-				return err == nil && !n.holdsMemoryForCallers()
-			})
 			c.run(n)
 			peak := n.peakBytes()
 			t.Logf("peak %d MiB", peak>>20)
 			require.Less(t, peak, memoryLimit)
 		})
-		require.True(t, isOK("http://"+node.admin+"/livez"), "the node has ended")
+		node.requireIdle()
+		_, err := node.kv.Range(t.Context(), somePage)
+		require.NoError(t, err)
 	}
 }
 
@@ -326,12 +325,14 @@ func (n smallNode) watch(ctx context.Context, q *pb.WatchCreateRequest) pb.Watch
 	return stream
 }
 
-func (n smallNode) holdsMemoryForCallers() bool {
-	r, err := http.Get("http://" + n.admin + "/metrics")
-	if err != nil {
-		return true
-	}
-	defer r.Body.Close()
-	metrics, _ := io.ReadAll(r.Body)
-	return regexp.MustCompile(`lockstep_budget_used_bytes\{.*\} [1-9]`).Match(metrics)
+// requireIdle waits until the node holds no memory for callers.
+func (n smallNode) requireIdle() {
+	held := regexp.MustCompile(`lockstep_budget_used_bytes\{.*\} [1-9].*`)
+	require.EventuallyWithT(n, func(t *assert.CollectT) {
+		r, err := http.Get("http://" + n.admin + "/metrics")
+		require.NoError(t, err)
+		defer r.Body.Close()
+		metrics, _ := io.ReadAll(r.Body)
+		require.Empty(t, held.FindAllString(string(metrics), -1))
+	}, 20*time.Second, 50*time.Millisecond)
 }

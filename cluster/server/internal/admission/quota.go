@@ -41,17 +41,17 @@ type Hold struct {
 	closed  bool
 }
 
-// Grow adds bytes to the hold if they fit, and reports whether they did. They always fit if the
-// quota is hardly used, so that no call is too large for it.
+// Grow adds bytes to the hold unless the quota is full, and reports whether it did. Their number
+// does not matter, or small holds could starve a large one.
 func (h *Hold) Grow(bytes int64) bool {
 	limit := h.Quota.Limit
 	if h.Urgent {
 		limit += limit / 4
 	}
-	if used := h.Add(bytes); used > limit && used-bytes > limit/4 {
-		h.Add(-bytes)
+	if h.Quota.used.Load() >= limit {
 		return false
 	}
+	h.Add(bytes)
 	return true
 }
 
@@ -68,15 +68,14 @@ func (h *Hold) Cover(bytes int64) bool {
 	return true
 }
 
-// Add adds bytes, which may be negative, even beyond the limit. It returns the quota's use.
-func (h *Hold) Add(bytes int64) (used int64) {
+// Add adds bytes, which may be negative, even beyond the limit.
+func (h *Hold) Add(bytes int64) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.closed {
-		return 0
+	if !h.closed {
+		h.bytes += bytes
+		h.Quota.used.Add(bytes)
 	}
-	h.bytes += bytes
-	return h.Quota.used.Add(bytes)
 }
 
 // Close frees the hold's memory. It may be called on a hold without a quota.

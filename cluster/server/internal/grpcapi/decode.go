@@ -94,7 +94,11 @@ func (c *callState) decode(b []byte, into any) error {
 	}
 
 	if pipeline, ok := into.(*pipelineRequest); ok {
-		return decodeError(pipeline.unmarshal(b, excessFactor*s.MessageOperationsMax))
+		most := excessFactor * s.MessageOperationsMax
+		if err := pipeline.reserve(countOperations(b, most), len(b)); err != nil {
+			return err
+		}
+		return decodeError(pipeline.unmarshal(b, most))
 	}
 	message := into.(protobuf.Message)
 	// A shorter message can't exceed decodedBytesMax, since a submessage takes at least two bytes

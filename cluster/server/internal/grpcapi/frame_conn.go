@@ -299,8 +299,13 @@ func (f *frameConn) Write(p []byte) (int, error) {
 }
 
 func (f *frameConn) writeAll(p []byte) (err error) {
-	if len(p) > 0 {
-		_, err = f.Conn.Write(p)
+	if len(p) == 0 {
+		return nil
+	}
+	if _, err = f.Conn.Write(p); err != nil {
+		// gRPC leaves that to its reader, which may be waiting for refusals to be written.
+		f.client.Close()
+		f.closeStreams()
 	}
 	return err
 }
@@ -375,7 +380,14 @@ func (f *frameConn) closeIfUnused() {
 
 // Close may be called more than once.
 func (f *frameConn) Close() error {
+	f.closeStreams()
+	return f.Conn.Close()
+}
+
+// closeStreams frees the memory of all streams, present and future.
+func (f *frameConn) closeStreams() {
 	f.mu.Lock()
+	defer f.mu.Unlock()
 	f.closed = true
 	if f.idleTimer != nil {
 		f.idleTimer.Stop() // it would keep the buffers in memory
@@ -386,6 +398,4 @@ func (f *frameConn) Close() error {
 	for _, s := range f.senders {
 		s.close()
 	}
-	f.mu.Unlock()
-	return f.Conn.Close()
 }

@@ -35,6 +35,9 @@ func (f *frameConn) openStream(c *callState) {
 			bytes += callBytes // for its further goroutines
 		}
 		if !c.hold.Grow(bytes) {
+			if c.hold.Quota == c.s.Calls { // responses that are not read may hold it
+				c.s.Leaving.Hurry()
+			}
 			c.refusal, c = service.QuotaFull(c.hold.Quota), nil
 		}
 	}

@@ -64,12 +64,17 @@ type pipelineStream interface {
 	SendMsg(any) error
 }
 
+// backlogBytesMin is the unit in which the keys of a pipeline's unsent results (its backlog) count
+// against the budget for responses. A pipeline whose client reads its results stays below one unit,
+// and never takes the budget's lock.
+const backlogBytesMin = 64 << 10
+
 const (
-	// backlogBytesMin is the unit in which a pipeline's unsent results (its backlog) count against
-	// the budget for responses, so that few results take the budget's lock.
-	backlogBytesMin = 64 << 10
-	// operationBytes and getBytes are the memory of an operation and of a get, without keys.
-	operationBytes, getBytes = 512, 64
+	// operationBytes is the memory of an operation from its decoding until its result is sent,
+	// without its key and value.
+	operationBytes = 640
+	// quotaPollInterval is how often a message looks for room in a full quota.
+	quotaPollInterval = 10 * time.Millisecond
 )
 
 // pipeline is one stream of pipelined operations. The handler's goroutine writes results, a second
@@ -101,10 +106,12 @@ type pipeline struct {
 	readerPanicked  bool
 	handlerReturned bool // no more results can be sent
 
-	// Answered operations and the keys of gets stay in memory until their results are sent. From
-	// backlogBytesMin on they are charged to the budget for responses.
+	// The keys of answered gets stay in memory until their results are sent. From backlogBytesMin
+	// on they are charged to the budget for responses.
 	backlogBytes int
 	backlog      admission.Claim
+
+	hold admission.Hold // for the operations in flight, and the message that is being admitted
 
 	writing []*operation // the writer's batch; swapped with answered
 }
@@ -125,6 +132,7 @@ func (s *Server) servePipeline(stream pipelineStream) error {
 		from: peerAddress(ctx), requestID: requestID(ctx), wake: make(chan struct{}, 1),
 		capacityFreed: make(chan struct{}, 1), readerDone: make(chan struct{})}
 	p.backlog.Init(s.Leaving, c.sender(), c.conn)
+	p.hold.Quota, p.hold.Urgent = s.Operations, c.method == service.MethodKeepAlive
 	defer p.close()
 	go p.readLoop()
 	return p.writeLoop()
@@ -141,7 +149,11 @@ func (p *pipeline) readLoop() {
 			p.mu.Unlock()
 		}
 	}()
-	var message pipelineRequest
+	wireBytes := 0
+	message := pipelineRequest{reserve: func(operations, bytes int) error {
+		wireBytes = bytes
+		return p.holdMessage(int64(operations*operationBytes + bytes))
+	}}
 	for {
 		err := p.stream.RecvMsg(&message)
 		select {
@@ -152,6 +164,7 @@ func (p *pipeline) readLoop() {
 		if err == nil {
 			err = p.admitMessage(*message.operations)
 			message.release()
+			p.hold.Add(int64(-wireBytes))
 		}
 		if err != nil {
 			if !errors.Is(err, io.EOF) {
@@ -160,6 +173,22 @@ func (p *pipeline) readLoop() {
 			return
 		}
 	}
+}
+
+// holdMessage waits until the quota of all pipelines has room for a message that is about to be
+// decoded. Refusing its operations would take as much memory as serving them.
+func (p *pipeline) holdMessage(bytes int64) error {
+	for !p.hold.Grow(bytes) {
+		p.s.Leaving.Hurry() // pipelines that are not read may hold the quota
+		select {
+		case <-time.After(quotaPollInterval):
+		case <-p.refused:
+			return errRefused
+		case <-p.ctx.Done():
+			return p.ctx.Err()
+		}
+	}
+	return nil
 }
 
 // admitMessage admits the operations of one message. Those beyond Options.MessageOperationsMax are
@@ -404,9 +433,7 @@ func (p *pipeline) queueResult(o *operation) {
 	p.s.Admission.Bytes().Release(int64(o.bytes))
 	p.mu.Lock()
 	if o.gets != nil {
-		p.addBacklog(o.bytes + len(o.gets)*getBytes)
-	} else {
-		p.addBacklog(operationBytes)
+		p.addBacklog(o.bytes)
 	}
 	p.answered = append(p.answered, o)
 	first := len(p.answered) == 1
@@ -487,6 +514,7 @@ func (p *pipeline) close() {
 	p.handlerReturned = true
 	p.s.Metrics.Inflight[service.OverPipeline].Sub(float64(p.operations))
 	p.backlog.Close()
+	p.hold.Close()
 	signal(p.capacityFreed)
 }
 

@@ -28,7 +28,12 @@ type operationRequest struct {
 
 // pipelineRequest mirrors kvpb.PipelineRequest. It takes its memory from a pool only when a message
 // has arrived, so an idle stream holds none.
-type pipelineRequest struct{ operations *[]operationRequest }
+type pipelineRequest struct {
+	operations *[]operationRequest
+	// reserve is called before a message is decoded, with the number of its operations and its
+	// length.
+	reserve func(operations, bytes int) error
+}
 
 var operationRequestsPool = sync.Pool{New: func() any { return new([]operationRequest) }}
 
@@ -53,6 +58,16 @@ func (m *pipelineRequest) release() {
 // pipeline's message ends its stream. Up to that number, each operation beyond
 // Options.MessageOperationsMax gets its own refusal.
 const excessFactor = 4
+
+// countOperations returns the number of operations in a message, up to most.
+func countOperations(b []byte, most int) (n int) {
+	for f := protofield.NewReader(b); n < most && f.Next(); {
+		if f.Tag == 1<<3|protofield.Bytes {
+			n++
+		}
+	}
+	return n
+}
 
 // unmarshal decodes a message of at most fieldsMax fields. Operations have no submessages, so
 // counting them bounds their memory.

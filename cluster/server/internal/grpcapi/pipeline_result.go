@@ -39,13 +39,13 @@ func (p *pipeline) sendAnswered() error {
 
 // responseBatch packs results into response messages.
 type responseBatch struct {
-	p            *pipeline
-	message      *pipelineResponse
-	now          time.Time
-	accepted     int // the current message's part of pipeline.accepted
-	bytes        int // the current message's part of pipeline.bytes
-	backlogBytes int // the current message's part of pipeline.backlogBytes
-	sent         int // bytes of values in the current message, for metrics
+	p        *pipeline
+	message  *pipelineResponse
+	now      time.Time
+	accepted int // the current message's part of pipeline.accepted
+	bytes    int // the current message's part of pipeline.bytes
+	keyBytes int // the current message's part of pipeline.backlogBytes
+	sent     int // bytes of values in the current message, for metrics
 	// the Reply.Leader for which hint was computed
 	hintedLeader uint64
 	hint         *kvpb.LeaderHint
@@ -62,9 +62,7 @@ func (b *responseBatch) addOperation(o *operation) error {
 		if outcome == nil {
 			s.fillWrite(&r, &o.Reply.Result, o.method)
 		}
-		err := b.add(o, &r, outcome, o.bytes)
-		b.backlogBytes += operationBytes
-		return err
+		return b.add(o, &r, outcome, o.bytes)
 	}
 	for i, g := range o.gets {
 		o.gets[i].key = nil // it stops counting as backlog when its message is sent
@@ -75,7 +73,7 @@ func (b *responseBatch) addOperation(o *operation) error {
 		if err := b.add(o, &r, f, len(g.key)); err != nil {
 			return err
 		}
-		b.backlogBytes += len(g.key) + getBytes
+		b.keyBytes += len(g.key)
 	}
 	return nil
 }
@@ -171,13 +169,14 @@ func (b *responseBatch) send() error {
 	b.message.reset()
 	p.s.Metrics.SentBytes[service.OverPipeline].Add(float64(b.sent))
 	p.s.Metrics.Inflight[service.OverPipeline].Sub(float64(count))
+	p.hold.Add(int64(-count * operationBytes))
 	p.mu.Lock()
 	p.operations -= count
 	p.bytes -= b.bytes
 	p.accepted -= b.accepted
-	p.addBacklog(-b.backlogBytes)
+	p.addBacklog(-b.keyBytes)
 	p.mu.Unlock()
 	signal(p.capacityFreed)
-	b.accepted, b.bytes, b.backlogBytes, b.sent = 0, 0, 0, 0
+	b.accepted, b.bytes, b.keyBytes, b.sent = 0, 0, 0, 0
 	return err
 }

@@ -35,8 +35,8 @@ type Service struct {
 	// the access list.
 	Arriving, Leaving, Anonymous *admission.Budget
 	// Calls bounds the memory of the calls in progress themselves, and Streams that of watches and
-	// of calls that may last, such as those that wait for a lock.
-	Calls, Streams *admission.Quota
+	// of calls that may last, such as those that wait for a lock. Operations is for those of pipelines.
+	Calls, Streams, Operations *admission.Quota
 }
 
 // New returns a Service for valid options that have their defaults. It fails if one of its metrics
@@ -63,6 +63,7 @@ func New(o Options) (*Service, error) {
 	memory := cmp.Or(o.MemoryLimit, math.MaxInt64/2)
 	s.Calls = &admission.Quota{Holders: "the calls in progress", Limit: memory / 16, Gate: s.Gate}
 	s.Streams = &admission.Quota{Holders: "watches and other long calls", Limit: memory / 12}
+	s.Operations = &admission.Quota{Holders: "the operations of pipelines", Limit: memory / 32}
 	s.Admission.AllowLongKeys(s.MayHoldLongKeys)
 	s.Log = newRequestLog(o.Logger, s.NodeID, time.Now())
 	if o.Access != nil {
@@ -73,7 +74,7 @@ func New(o Options) (*Service, error) {
 		err = cmp.Or(o.Registerer.Register(&s.Watches), o.Registerer.Register(
 			admission.Collector{
 				"arriving": s.Arriving, "anonymous": s.Anonymous, "leaving": s.Leaving, "calls": s.Calls,
-				"streams": s.Streams,
+				"streams": s.Streams, "operations": s.Operations,
 			}))
 	}
 	return s, cmp.Or(err, s.registerEtcdMetrics())

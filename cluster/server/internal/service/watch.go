@@ -44,9 +44,13 @@ type Watch struct {
 	isBehind      atomic.Bool   // the client has not received the last batch yet
 }
 
-// watchBytes is the memory of a watch apart from its keys: a stack, its state in several layers, and
-// a small batch.
-const watchBytes = 8 << 10
+const (
+	// watchBytes is the memory of a watch apart from its keys: a stack, its state in several layers,
+	// and a small batch.
+	watchBytes = 8 << 10
+	// watchKeyCopies is how often a watch's keys may be in memory. A lock's waiter has the most.
+	watchKeyCopies = 12
+)
 
 // watchEndError is the cause with which the server cancels a watch.
 type watchEndError struct{ failure *Failure }
@@ -132,7 +136,7 @@ func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller,
 		return nil, nil, Invalid("a watch without puts and deletes reports nothing")
 	}
 	w := &Watch{s: s, caller: caller, key: r.Key, rangeEnd: r.End, from: r.From}
-	if s.InitHold(&w.hold, MethodWatch); !w.hold.Grow(watchBytes + 2*int64(len(r.Key)+len(r.End))) {
+	if s.InitHold(&w.hold, MethodWatch); !w.hold.Grow(watchBytes + watchKeyCopies*int64(len(r.Key)+len(r.End))) {
 		return nil, nil, Failures[outcome.ReasonWatchersFull].WithDetail(quotaDetail(w.hold.Quota))
 	}
 	w.ctx, w.cancel = context.WithCancelCause(ctx)
