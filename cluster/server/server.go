@@ -36,6 +36,8 @@ type Server struct {
 	etcd     *grpc.Server
 	etcdHTTP *http.Server
 
+	headers *admission.Quota // of all listeners; see admission.Listener
+
 	stopOnce sync.Once
 	serving  sync.WaitGroup // the goroutines that accept connections
 	failed   chan error     // their errors; it has capacity for one from each
@@ -72,7 +74,7 @@ func New(o Options) (*Server, error) {
 		return nil, fmt.Errorf("server: openapi.yaml: %w", err)
 	}
 	return &Server{
-		service: core, httpAPI: httpAPI, grpcAPI: grpcapi.New(core),
+		service: core, httpAPI: httpAPI, grpcAPI: grpcapi.New(core), headers: &admission.Quota{Limit: core.Anonymous.Limit},
 		http: httpAPI.NewPublicServer(), admin: httpAPI.NewAdminServer(), failed: make(chan error, 6),
 	}, nil
 }
@@ -135,6 +137,7 @@ func (s *Server) limitConnections(
 	limited := admission.NewListener(l, max, m.Connections.WithLabelValues(name),
 		m.ConnectionsRefused.WithLabelValues(name))
 	limited.EvictsIdle, limited.WriteTimeout = true, writeTimeout
+	limited.Headers, limited.HeadersQuota = s.service.Anonymous, s.headers
 	return limited
 }
 

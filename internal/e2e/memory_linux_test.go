@@ -279,8 +279,12 @@ func TestNoCallerExhaustsANode(t *testing.T) {
 			n.flood(n.etcd, 2, stalled(1000, 100, watchesOf(3, past)))
 		}},
 		{"long headers on all connections", func(n smallNode) {
+			request := "GET / HTTP/1.1\r\n"
+			for i := range 4000 {
+				request += fmt.Sprintf("%x:\r\n", i)
+			}
 			for _, address := range []string{n.http, n.etcd} {
-				n.flood(address, 1000, http1("GET /"+strings.Repeat("k", 30<<10)))
+				n.flood(address, 1000, http1(request))
 			}
 			n.flood(n.grpc, 1000, stalled(20, 0, grpcCall("/lockstep.kv.v1.KV/Get", &kvpb.GetRequest{
 				Key: make([]byte, 4000)})))

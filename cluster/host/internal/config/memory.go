@@ -62,7 +62,7 @@ func (c Config) WithinMemory() (Config, map[string]string, error) {
 }
 
 // A node has this much memory for each connection that a listener accepts by default, and for each
-// request without a response. A busy connection takes an eighth of that, and a request a sixteenth.
+// request without a response. Each takes about a sixteenth of that.
 const (
 	memoryPerConnection = 512 << 10
 	memoryPerRequest    = 16 << 10

@@ -130,6 +130,7 @@ func (b *Body) Read(w http.ResponseWriter, r *http.Request, l BodyLimits) (err e
 		err = b.readClaimed(w, r, from, size, l)
 	}
 	if err != nil && err != io.EOF { // a body that is shorter than announced has another error
+		b.Bytes = nil // the rest of the body may be drained for a long time
 		return err
 	}
 	// net/http keeps reading to notice a client that disconnects, and would mistake a deadline for

@@ -28,6 +28,10 @@ type Listener struct {
 	// WriteTimeout is how long a client may take no byte. It is 0 if the server sets its own
 	// deadlines.
 	WriteTimeout time.Duration
+	// Headers and HeadersQuota, of the same size, count the unfinished headers of HTTP unless they
+	// are nil; see TrackHeaders.
+	Headers      *Budget
+	HeadersQuota *Quota
 	open         prometheus.Gauge
 	refused      prometheus.Counter
 
@@ -60,6 +64,8 @@ func (l *Listener) Accept() (net.Conn, error) {
 		}
 		l.open.Inc()
 		kept := &Connection{Conn: socket.Wrap(c), listener: l, client: ClientOf(nil, RemoteAddress(c.RemoteAddr()))}
+		kept.headers.Init(l.Headers, kept, kept)
+		kept.headersHold = Hold{Quota: l.HeadersQuota, Urgent: true}
 		kept.idleSince.Store(time.Now().UnixNano())
 		l.connections.Store(kept, nil)
 		if l.EvictsIdle {
@@ -123,6 +129,12 @@ type Connection struct {
 	idleSince      atomic.Int64 // when the last request ended, in Unix nanoseconds
 
 	writer atomic.Pointer[Claim] // gets the progress of writes, during Transfer.WriteChunk
+
+	// See http_headers.go.
+	inHeaders                   atomic.Bool
+	headerBytes, headersCounted atomic.Int64
+	headers                     Claim
+	headersHold                 Hold
 }
 
 // BeginRequest records that a request has arrived completely. The connection is not idle until
@@ -142,10 +154,14 @@ type connectionKey struct{}
 
 // WithConnection is the ConnContext of an http.Server on a Listener. It makes ConnectionOf work.
 func WithConnection(ctx context.Context, c net.Conn) context.Context {
+	return context.WithValue(ctx, connectionKey{}, rawConn(c))
+}
+
+func rawConn(c net.Conn) net.Conn {
 	if wrapper, ok := c.(interface{ NetConn() net.Conn }); ok { // such as *tls.Conn
-		c = wrapper.NetConn()
+		return wrapper.NetConn()
 	}
-	return context.WithValue(ctx, connectionKey{}, c)
+	return c
 }
 
 // ConnectionOf returns the connection of an HTTP request, or a placeholder if the request did not

@@ -31,6 +31,7 @@ func NewServer(api *grpcapi.Server) *http.Server {
 		ConnContext: func(ctx context.Context, c net.Conn) context.Context {
 			return context.WithValue(admission.WithConnection(ctx, c), connKey{}, c)
 		},
+		ConnState:         admission.TrackHeaders,
 		ReadHeaderTimeout: s.ReadHeaderTimeout,
 		IdleTimeout:       s.IdleTimeout,
 		MaxHeaderBytes:    s.HeaderBytesMax,

@@ -12,16 +12,19 @@ import (
 // buffers of a small request and response.
 const streamBytes = 32 << 10
 
-// holdStream counts a stream of HTTP/2 against a quota, until its response has left. It returns
-// false if it has refused the stream. With HTTP/1.1 the limit on connections bounds the requests.
+// holdStream counts a request against a quota, until its response has left. It returns false if it
+// has refused the request. With HTTP/1.1 the limit on connections bounds all but long headers.
 func (s *server) holdStream(w http.ResponseWriter, r *http.Request) bool {
-	if r.ProtoMajor != 2 {
+	bytes := int64(len(r.RequestURI)) + service.HeaderBytes(r.Header)
+	if r.ProtoMajor == 2 {
+		bytes += streamBytes
+	} else if bytes <= admission.SmallBytesMax {
 		return true
 	}
 	route, _ := routeOf(r.URL.Path)
 	hold := new(admission.Hold)
 	s.InitHold(hold, service.MethodOf(route.fullMethod))
-	if hold.Grow(streamBytes + int64(len(r.RequestURI)) + service.HeaderBytes(r.Header)) {
+	if hold.Grow(bytes) {
 		context.AfterFunc(r.Context(), hold.Close)
 		return true
 	}

@@ -36,6 +36,8 @@ type frameConn struct {
 	// The fields up to writeMu belong to the goroutine that reads.
 	in         *bufio.Reader
 	growBuffer bool // the buffer was full once, and is replaced by a large one when it is empty
+	// bufferHold counts the large buffer, which a connection does without if memory is short.
+	bufferHold admission.Hold
 	header     frameHeader
 	filled     int    // bytes of the current frame's header read so far
 	unread     int    // bytes of the current frame's payload still to read
@@ -102,6 +104,7 @@ func appendWindowUpdate(b []byte, stream, increment uint32) []byte {
 // frameCredentials are transport credentials that wrap every connection in a frameConn, above TLS.
 type frameCredentials struct {
 	credentials.TransportCredentials
+	buffers *admission.Quota
 }
 
 // frameAuthInfo is how a call finds its connection.
@@ -129,11 +132,12 @@ func (c frameCredentials) ServerHandshake(raw net.Conn) (conn net.Conn, info cre
 		unread: len(http2.ClientPreface), receivers: map[uint32]*callState{}, senders: map[uint32]*sender{},
 		streams: map[uint32]*callState{}, uncountedEnded: make(chan struct{}, 1),
 	}
+	f.bufferHold.Quota = c.buffers
 	return f, frameAuthInfo{info, f}, nil
 }
 
 func (c frameCredentials) Clone() credentials.TransportCredentials {
-	return frameCredentials{c.TransportCredentials.Clone()}
+	return frameCredentials{c.TransportCredentials.Clone(), c.buffers}
 }
 
 // Read never returns more than the rest of a frame's header or payload.
@@ -185,7 +189,9 @@ func (f *frameConn) resetStream(stream uint32) {
 
 func (f *frameConn) readFrame(p []byte) (int, error) {
 	if f.growBuffer && f.in.Buffered() == 0 {
-		f.growBuffer, f.in = false, bufio.NewReaderSize(f.Conn, grpcBufferBytes)
+		if f.growBuffer = false; f.bufferHold.Grow(grpcBufferBytes) {
+			f.in = bufio.NewReaderSize(f.Conn, grpcBufferBytes)
+		}
 	}
 	inPayload := f.unread > 0
 	if inPayload {
@@ -389,6 +395,7 @@ func (f *frameConn) closeStreams() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.closed = true
+	f.bufferHold.Close()
 	if f.idleTimer != nil {
 		f.idleTimer.Stop() // it would keep the buffers in memory
 	}

@@ -1,8 +1,11 @@
 package grpcapi
 
 import (
+	"cmp"
+	"math"
 	"time"
 
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
@@ -18,7 +21,8 @@ import (
 // Server serves Lockstep's gRPC API and etcd's, each on its own listener.
 type Server struct {
 	*service.Service
-	readiness readinessMonitor
+	readiness   readinessMonitor
+	readBuffers *admission.Quota // for the large buffers of busy connections
 	// etcdHandlers are the handlers for Invoke, by full method name.
 	etcdHandlers map[string]func(gatewayStream) error
 }
@@ -26,6 +30,7 @@ type Server struct {
 // New returns the gRPC APIs of a service.
 func New(core *service.Service) *Server {
 	s := &Server{Service: core, etcdHandlers: map[string]func(gatewayStream) error{}}
+	s.readBuffers = &admission.Quota{Limit: cmp.Or(s.MemoryLimit, math.MaxInt64) / 64}
 	s.readiness.isReady = func() bool { return s.UnreadyReason() == "" }
 	return s
 }
@@ -71,7 +76,7 @@ func (s *Server) NewNativeServer() *grpc.Server {
 // newGRPCServer returns a gRPC server with the options that both APIs share, and no services.
 func (s *Server) newGRPCServer(streamsMax int, own ...grpc.ServerOption) *grpc.Server {
 	return grpc.NewServer(append(own,
-		grpc.Creds(frameCredentials{s.grpcCredentials()}),
+		grpc.Creds(frameCredentials{s.grpcCredentials(), s.readBuffers}),
 		grpc.InTapHandle(s.openCall),
 		grpc.UnaryInterceptor(s.unaryInterceptor()),
 		grpc.ForceServerCodecV2(codec{}),

@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
@@ -81,8 +82,13 @@ func matchPath(path string) (matched []route, id string) {
 	return routes["/leases/{id}"], id
 }
 
-// enter waits for the request's turn in overload. It returns false if it has responded.
+// enter counts long headers, and waits for the request's turn in overload. It returns false if it
+// has responded.
 func (x *exchange) enter() bool {
+	bytes := int64(len(x.r.RequestURI)) + service.HeaderBytes(x.r.Header)
+	if bytes > admission.SmallBytesMax && !x.hold.Grow(bytes) {
+		return x.check(service.QuotaFull(x.hold.Quota))
+	}
 	if !x.Method.IsGated() {
 		return true
 	}

@@ -40,6 +40,7 @@ func (s *Server) newHTTPServer(handler http.Handler) *http.Server {
 	return &http.Server{
 		Handler:     handler,
 		ConnContext: admission.WithConnection,
+		ConnState:   admission.TrackHeaders,
 		// bodies have their own deadline, see exchange.readBody
 		ReadHeaderTimeout: s.ReadHeaderTimeout,
 		IdleTimeout:       s.IdleTimeout,

@@ -31,8 +31,8 @@ type Service struct {
 
 	// Arriving bounds the memory of requests that are not complete, and Leaving that of responses
 	// and events. Anonymous is like Arriving, for gRPC's calls that need no token, such as health
-	// checks. It is separate so that unauthenticated callers can't cause the eviction of clients on
-	// the access list.
+	// checks, and for unfinished headers of HTTP. It is separate so that unauthenticated callers
+	// can't cause the eviction of clients on the access list.
 	Arriving, Leaving, Anonymous *admission.Budget
 	// Calls bounds the memory of the calls in progress themselves, and Streams that of watches and
 	// of calls that may last, such as those that wait for a lock. Operations is for those of pipelines.
