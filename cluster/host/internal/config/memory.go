@@ -62,9 +62,9 @@ func (c Config) WithinMemory() (Config, map[string]string, error) {
 }
 
 // A node has this much memory for each connection that a listener accepts by default, and for each
-// request without a response. Each takes about a sixteenth of that.
+// request without a response. They take about 32 KiB and 1 KiB.
 const (
-	memoryPerConnection = 512 << 10
+	memoryPerConnection = 1 << 20
 	memoryPerRequest    = 16 << 10
 	derivedMemoryMin    = 128 << 20 // a smaller node gets the defaults of this one
 )

@@ -58,9 +58,10 @@ func New(o Options) (*Service, error) {
 	// request times out.
 	grace := o.RequestTimeout / 5
 	s.Arriving = admission.NewBudget("unfinished requests", o.ReceivingBytesMax, o.BodyTimeout, grace)
-	s.Anonymous = admission.NewBudget("calls without a token", o.ReceivingBytesMax, o.BodyTimeout, grace)
-	s.Leaving = admission.NewBudget("unsent responses", o.SendingBytesMax, o.BodyTimeout, grace)
 	memory := cmp.Or(o.MemoryLimit, math.MaxInt64/2)
+	anonymous := min(o.ReceivingBytesMax, max(memory/64, 2<<20))
+	s.Anonymous = admission.NewBudget("calls without a token", anonymous, o.BodyTimeout, grace)
+	s.Leaving = admission.NewBudget("unsent responses", o.SendingBytesMax, o.BodyTimeout, grace)
 	s.Calls = &admission.Quota{Holders: "the calls in progress", Limit: memory / 16, Gate: s.Gate}
 	s.Streams = &admission.Quota{Holders: "watches and other long calls", Limit: memory / 12}
 	s.Operations = &admission.Quota{Holders: "the operations of pipelines", Limit: memory / 32}
