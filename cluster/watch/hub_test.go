@@ -350,3 +350,35 @@ func TestWatchersAgainstThePlainList(t *testing.T) {
 		}
 	})
 }
+
+// Watchers that take no batch hold small ones, once all together hold too much.
+func TestBatchesShrinkWhileWatchersDoNotTakeThem(t *testing.T) {
+	const watchers, changes = 100, 500
+	w := newHubFixture(t, Options{HeldBytesMax: 5 * changes * ownChangeBytes})
+	for i := range changes {
+		w.apply(&kv.Command{Kind: kv.Put, Key: fmt.Append(nil, "k", i)})
+	}
+	received := func() (n int) {
+		for more := true; more; {
+			var sends []Send
+			sends, more = w.hub.Step()
+			for _, s := range sends {
+				n += len(s.Batch.Changes)
+			}
+		}
+		return n
+	}
+	for id := range uint64(watchers) {
+		require.NoError(t, w.hub.Subscribe(id, Request{Key: []byte("k"), End: []byte("l"), From: 1}))
+	}
+	received()
+	for total, round := 0, 0; total < watchers*changes; round++ {
+		for id := range uint64(watchers) {
+			w.hub.Ready(id)
+		}
+		n := received()
+		require.Positive(t, n)
+		require.Less(t, n, 5*changes+watchers*25)
+		total += n
+	}
+}

@@ -176,6 +176,11 @@ func TestMemoryLimit(t *testing.T) {
 			"proc/self/cgroup": file("0::/docker/x\n"), "sys/fs/cgroup/memory.max": file("2097152\n"),
 		},
 			2 << 20, "/sys/fs/cgroup/memory.max"},
+		"throttled": {fstest.MapFS{
+			"proc/self/cgroup": file("0::/a\n"), "sys/fs/cgroup/a/memory.max": file("2097152\n"),
+			"sys/fs/cgroup/a/memory.high": file("1048576\n"),
+		},
+			1 << 20, "/sys/fs/cgroup/a/memory.high"},
 		"version 1": {fstest.MapFS{
 			"proc/self/cgroup": file("5:cpu,memory:/x\n2:pids:/x\n"),
 			"sys/fs/cgroup/memory/x/memory.limit_in_bytes": file("3145728\n"),
@@ -199,4 +204,17 @@ func TestMemoryLimit(t *testing.T) {
 	bytes, _, err := memoryLimit()
 	require.NoError(t, err)
 	require.Positive(t, bytes)
+}
+
+func TestDefaultsForCallersFollowTheMemoryLimit(t *testing.T) {
+	derived := func(memory Size, connections int) [2]int {
+		c := Default()
+		c.MemoryLimit, c.Server.ConnectionsMax = memory, connections
+		c, _, err := c.WithinMemory()
+		require.NoError(t, err)
+		return [2]int{c.Server.ConnectionsMax, c.Server.PendingMax}
+	}
+	require.Equal(t, [2]int{256, 16384}, derived(256<<20, 8192))
+	require.Equal(t, [2]int{8192, 65536}, derived(64<<30, 8192))
+	require.Equal(t, [2]int{5000, 16384}, derived(256<<20, 5000), "the operator's choice stays")
 }

@@ -20,7 +20,6 @@ type Budget struct {
 	mu sync.Mutex
 	ledger
 	stopping  bool
-	hurried   atomic.Bool // Hurry was called since the last tick
 	ticking   bool        // a timer runs; true while the ledger has claims
 	evictions int
 }
@@ -76,9 +75,13 @@ func (b *Budget) Stop() {
 	b.stopping = true
 }
 
-// Hurry has the effect of Stop for one tick. It is for a caller that lacks other memory, which slow
-// clients of this budget may hold too.
-func (b *Budget) Hurry() { b.hurried.Store(true) }
+// Hurry makes the next tick evict slow clients as if others waited. It is for a caller that lacks
+// other memory, which those clients may hold too.
+func (b *Budget) Hurry() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.hurried = true
+}
 
 // unlock notifies the claims that the ledger has granted or evicted, sets the timer that looks for
 // slow clients, and unlocks b.mu.
@@ -104,7 +107,7 @@ func (b *Budget) unlock() {
 		b.mu.Lock()
 		defer b.unlock()
 		b.ticking = false
-		b.advance(tick, b.hurried.Swap(false) || b.stopping)
+		b.advance(tick, b.stopping)
 	})
 }
 

@@ -29,6 +29,7 @@ type ledger struct {
 	// for the sake of waiting claims.
 	grace time.Duration
 	now   time.Duration
+	hurried bool // see Budget.Hurry; advance clears it
 
 	// claims has every claim that holds memory, waits for some, or whose client is expected to send
 	// or read.
@@ -332,12 +333,14 @@ func (l *ledger) evict(c *Claim, stalled bool) {
 //     exempt, since a class never needs their memory. So is a connection to which all waiting
 //     claims belong: its link is the bottleneck, and evictions would not help.
 //   - If stopping is set (the server is stopping), all claims that are behind rateMin are evicted.
+//   - After Budget.Hurry, all that are late are evicted.
 //   - If Resize has raised the reservations far beyond the limit, claims are evicted as if others
 //     waited for the excess.
 //
 // A claim that only waits for its turn on a connection that keeps up is not too slow: see link.
 func (l *ledger) advance(d time.Duration, stopping bool) {
-	l.now += d
+	hurried := l.hurried
+	l.now, l.hurried = l.now+d, false
 	var wanted int64
 	var waiter *Claim // a waiting claim of the smallest class that has any
 	oneConnection := true
@@ -363,7 +366,7 @@ func (l *ledger) advance(d time.Duration, stopping bool) {
 		isLate := l.now > c.lateAt && (isSkipped || l.now > k.lateAt || stopping)
 		isWanted := wanted > 0 && c.size.total() > 0 && c.class >= waiter.class &&
 			!(oneConnection && c.connection == waiter.connection)
-		if isStalled || isLate && (stopping || isWanted || excess > largest && c.size.Own > SmallBytesMax) {
+		if isStalled || isLate && (stopping || hurried || isWanted || excess > largest && c.size.Own > SmallBytesMax) {
 			wanted, excess = wanted-l.cost(c), excess-c.size.Own
 			l.evict(c, isStalled)
 		}

@@ -138,6 +138,9 @@ func (x *exchange) writeHeader(httpStatus int) {
 	if x.hasHeader = true; !x.isReceived {
 		admission.RespondBeforeBody(x.w, x.r)
 	}
+	if httpStatus == http.StatusTooManyRequests || httpStatus == http.StatusServiceUnavailable {
+		x.w.Header().Set("Retry-After", "1") // etcd's errors have no place for that
+	}
 	x.w.Header().Set("Content-Type", "application/json")
 	x.w.Header().Set("X-Content-Type-Options", "nosniff")
 	x.w.WriteHeader(httpStatus)

@@ -29,8 +29,8 @@ var settingDocs = map[string]Doc{
 	"insecure": {
 		"allow plain text on addresses other than loopback; with TLS this affects only the admin address", ""},
 	"memory-limit": {
-		"memory that this node may use; the limits on data, history and the log's tail are derived from it; 0 " +
-			"means the limit of the machine or cgroup", ""},
+		"memory that this node may use; the limits on data, history, the log's tail and callers are derived " +
+			"from it; 0 means the limit of the machine or cgroup", ""},
 
 	"http-address": {"address to listen on for HTTP clients and the key browser", "host:port"},
 	"grpc-address": {"address to listen on for gRPC clients, which include the command line", "host:port"},
@@ -141,7 +141,9 @@ var settingDocs = map[string]Doc{
 
 	"server.request-timeout": {
 		"longest time that a request may take; a write that is not finished by then has an unknown outcome", ""},
-	"server.pending-max": {"most requests in progress; further ones are refused as overload", ""},
+	"server.pending-max": {
+		"most requests in progress, by default at most 64 for each MiB of memory-limit; further ones are " +
+			"refused as overload", ""},
 	"server.writes": {
 		"whether a follower forwards a write to the leader or redirects the client; auto forwards gRPC and " +
 			"redirects HTTP",
@@ -161,8 +163,9 @@ var settingDocs = map[string]Doc{
 		"YAML file"},
 	"server.stop-timeout": {"longest time that a graceful stop may take", ""},
 	"server.connections-max": {
-		"most client connections on each of the HTTP, gRPC and etcd ports, or fewer if the limit on open " +
-			"files is low; a further connection replaces an unused one, or is closed at once", ""},
+		"most client connections on each of the HTTP, gRPC and etcd ports, by default at most one for each " +
+			"MiB of memory-limit, or fewer if the limit on open files is low; a further connection replaces an " +
+			"unused one, or is closed at once", ""},
 	"server.streams-max": {
 		"most concurrent calls and streams on one gRPC connection; etcd's port allows 16 times as many", ""},
 	"server.watchers-max": {"most watches that this node serves at a time; further ones are refused", ""},

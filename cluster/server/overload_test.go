@@ -1,0 +1,150 @@
+package server
+
+import (
+	"io"
+	"net/http"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/genproto/googleapis/rpc/errdetails"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+func post(t *testing.T, method, url string, body io.Reader) (*http.Response, string) {
+	q, _ := http.NewRequest(method, url, body)
+	q.Close = true
+	r, err := http.DefaultClient.Do(q)
+	require.NoError(t, err)
+	defer r.Body.Close()
+	text, _ := io.ReadAll(r.Body)
+	return r, string(text)
+}
+
+func pipelined(t *testing.T, g *testServer, o *kvpb.Operation) *kvpb.OperationResult {
+	stream, err := kvpb.NewKVClient(g.dial()).Pipeline(background(t))
+	require.NoError(t, err)
+	require.NoError(t, stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{o}}))
+	r, err := stream.Recv()
+	require.NoError(t, err)
+	return r.Results[0]
+}
+
+func TestCallsThatWaitForASecondAreRefusedOnEveryAPI(t *testing.T) {
+	t.Parallel()
+	own, etcd := startWithEtcd(t, nil)
+	own.node.grant5()
+	revision, key := own.node.machine.Revision(), []byte("k")
+	own.Gate.SetClosed(true)
+	var callers sync.WaitGroup
+	callers.Go(func() {
+		r, text := post(t, "PUT", "http://"+own.http+"/v1/k", strings.NewReader("v"))
+		assert.Equal(t, "429 Too Many Requests, 1", r.Status+", "+r.Header.Get("Retry-After"))
+		assert.Contains(t, text, `"effect":"none"`)
+	})
+	callers.Go(func() {
+		r, _ := post(t, "POST", "http://"+etcd.grpcAddr+"/v3/kv/put", strings.NewReader(putJSON("k", "v")))
+		assert.Equal(t, "429 Too Many Requests, 1", r.Status+", "+r.Header.Get("Retry-After"))
+	})
+	callers.Go(func() {
+		_, err := kvpb.NewKVClient(own.dial()).Put(background(t), &kvpb.PutRequest{Key: key})
+		if assert.Equal(t, codes.ResourceExhausted, status.Code(err)) {
+			assert.Equal(t, time.Second, status.Convert(err).Details()[1].(*errdetails.RetryInfo).RetryDelay.AsDuration())
+		}
+	})
+	callers.Go(func() {
+		_, err := etcdpb.NewKVClient(etcd.dial()).Put(background(t), &etcdpb.PutRequest{Key: key})
+		assert.ErrorIs(t, err, rpctypes.ErrGRPCRequestTooManyRequests)
+	})
+	callers.Go(func() {
+		r := pipelined(t, own, &kvpb.Operation{Kind: kvpb.OperationKind_OPERATION_KIND_PUT, Key: key})
+		assert.Equal(t, kvpb.Reason_REASON_OVERLOADED, r.GetFailure().GetReason())
+	})
+
+	// Leases and operators don't wait.
+	r, text := post(t, "POST", "http://"+own.http+"/leases/5/keep-alive", nil)
+	require.Equal(t, http.StatusOK, r.StatusCode, text)
+	require.Nil(t, pipelined(t, own, &kvpb.Operation{Kind: kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, Lease: 5}).Failure)
+	_, err := etcdpb.NewMaintenanceClient(etcd.dial()).Status(background(t), &etcdpb.StatusRequest{})
+	require.NoError(t, err)
+	callers.Wait()
+	require.Equal(t, revision, own.node.machine.Revision())
+}
+
+func TestWatchesFollowTheMemoryLimitAndLeaveRoomForLeases(t *testing.T) {
+	own, etcd := startWithEtcd(t, func(o *Options) { o.MemoryLimit = 12 << 20 })
+	own.node.grant5()
+	conn := etcd.dial()
+	watches, err := etcdpb.NewWatchClient(conn).Watch(background(t))
+	require.NoError(t, err)
+	for created := 0; ; created++ {
+		require.NoError(t, watches.Send(etcdWatchOf("k")))
+		r, err := watches.Recv()
+		require.NoError(t, err)
+		if r.Canceled {
+			require.Contains(t, r.CancelReason, "too many requests")
+			require.InDelta(t, (1<<20)/(8<<10), created, 8)
+			break
+		}
+	}
+	renewals, err := etcdpb.NewLeaseClient(conn).LeaseKeepAlive(background(t))
+	require.NoError(t, err)
+	require.NoError(t, renewals.Send(&etcdpb.LeaseKeepAliveRequest{ID: 5}))
+	renewed, err := renewals.Recv()
+	require.NoError(t, err)
+	require.Positive(t, renewed.TTL)
+	_, err = etcdpb.NewKVClient(conn).Put(background(t), &etcdpb.PutRequest{Key: []byte("other")})
+	require.NoError(t, err)
+	conn.Close()
+	eventually(t, "nothing is held", func() bool { return own.Streams.Usage().Bytes+own.Calls.Usage().Bytes == 0 })
+}
+
+// Small responses that are not read hold their calls' quota, until others need it.
+func TestUnreadResponsesYieldTheirQuota(t *testing.T) {
+	_, etcd := startWithEtcd(t, func(o *Options) {
+		o.MemoryLimit, o.BodyTimeout, o.RequestTimeout = 16<<20, time.Hour, time.Second
+	})
+	get := &etcdpb.RangeRequest{Key: []byte("k")}
+	c := etcd.dialRaw(t, window(0))
+	for i := uint32(1); etcd.Calls.Usage().Bytes < etcd.Calls.Limit; i += 2 {
+		before := etcd.Calls.Usage().Bytes
+		c.request(i, etcdRangeMethod, get)
+		eventually(t, "the call counts", func() bool { return etcd.Calls.Usage().Bytes != before })
+	}
+	kv := etcdpb.NewKVClient(etcd.dial())
+	eventually(t, "another client is served", func() bool {
+		_, err := kv.Range(background(t), get)
+		require.Contains(t, []codes.Code{codes.OK, codes.ResourceExhausted}, status.Code(err))
+		return err == nil
+	})
+}
+
+func TestABodyOfUnknownLengthReservesInSteps(t *testing.T) {
+	own, etcd := startWithEtcd(t, nil)
+	for _, size := range []int{5000, 100_000, 1 << 20} {
+		body := putJSON("k", strings.Repeat("v", size))
+		r, w := io.Pipe()
+		go func() {
+			io.WriteString(w, body[:len(body)-1])
+			assert.Eventually(t, func() bool { return own.Arriving.Usage().Bytes > int64(size) }, waitTimeout,
+				time.Millisecond)
+			assert.Less(t, own.Arriving.Usage().Bytes, int64(16*len(body)+admission.SmallBytesMax))
+			io.WriteString(w, body[len(body)-1:])
+			w.Close()
+		}()
+		response, text := post(t, "POST", "http://"+etcd.grpcAddr+"/v3/kv/put", r)
+		require.Equal(t, http.StatusOK, response.StatusCode, text)
+		item, _, _ := own.node.machine.Get([]byte("k"))
+		require.Len(t, item.Value, size)
+		own.requireNothingHeld()
+	}
+}
