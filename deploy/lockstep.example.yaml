@@ -36,8 +36,8 @@ auto-replace: false
 # Default: false.
 insecure: false
 
-# Memory that this node may use; the limits on data, history and the log's tail are derived from it;
-# 0 means the limit of the machine or cgroup.
+# Memory that this node may use; the limits on data, history, the log's tail and callers are derived
+# from it; 0 means the limit of the machine or cgroup.
 # Default: 0. Values: from 0.
 memory-limit: 0
 
@@ -262,7 +262,8 @@ server:
   # Default: 10s. Values: 10ms..10m.
   request-timeout: 10s
 
-  # Most requests in progress; further ones are refused as overload.
+  # Most requests in progress, by default at most 64 for each MiB of memory-limit; further ones are
+  # refused as overload.
   # Default: 65536. Values: 1..4,194,304.
   pending-max: 65536
 
@@ -295,8 +296,9 @@ server:
   # Default: 10s. Values: 1ms..10m.
   stop-timeout: 10s
 
-  # Most client connections on each of the HTTP, gRPC and etcd ports, or fewer if the limit on open
-  # files is low; a further connection replaces an unused one, or is closed at once.
+  # Most client connections on each of the HTTP, gRPC and etcd ports, by default at most one for
+  # each MiB of memory-limit, or fewer if the limit on open files is low; a further connection
+  # replaces an unused one, or is closed at once.
   # Default: 8192. Values: 1..1,048,576.
   connections-max: 8192
 
@@ -304,7 +306,8 @@ server:
   # Default: 1024. Values: 1..1,048,576.
   streams-max: 1024
 
-  # Most watches that this node serves at a time; further ones are refused.
+  # Most watches that this node serves at a time, or fewer if they fill a twelfth of memory-limit;
+  # further ones are refused.
   # Default: 100000. Values: 1..16,777,216.
   watchers-max: 100000
 

@@ -20,7 +20,7 @@ type Budget struct {
 	mu sync.Mutex
 	ledger
 	stopping  bool
-	ticking   bool        // a timer runs; true while the ledger has claims
+	ticking   bool // a timer runs; true while the ledger has claims
 	evictions int
 }
 

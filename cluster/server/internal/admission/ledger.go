@@ -27,8 +27,8 @@ type ledger struct {
 	timeout time.Duration
 	// grace is how far a client's transfer may fall behind rateMin before its claim may be evicted
 	// for the sake of waiting claims.
-	grace time.Duration
-	now   time.Duration
+	grace   time.Duration
+	now     time.Duration
 	hurried bool // see Budget.Hurry; advance clears it
 
 	// claims has every claim that holds memory, waits for some, or whose client is expected to send

@@ -168,7 +168,9 @@ var settingDocs = map[string]Doc{
 			"unused one, or is closed at once", ""},
 	"server.streams-max": {
 		"most concurrent calls and streams on one gRPC connection; etcd's port allows 16 times as many", ""},
-	"server.watchers-max": {"most watches that this node serves at a time; further ones are refused", ""},
+	"server.watchers-max": {
+		"most watches that this node serves at a time, or fewer if they fill a twelfth of memory-limit; " +
+			"further ones are refused", ""},
 	"server.etcd-txn-operations-max": {
 		"like etcd's --max-txn-ops: most compares, and most operations in each branch, of a transaction on " +
 			"etcd's port; a transaction that writes must also fit kv.txn-operations-max",
