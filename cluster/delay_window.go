@@ -88,7 +88,7 @@ func (w *delayWindow) summary() delays {
 	sorted := w.longest
 	slices.Sort(sorted[:])
 	lasting := min(slices.Max(w.longest[:recentIntervals]), slices.Max(w.longest[lastingIntervals:]))
-	if w.excuse != nil { // the upper estimates stay, or other nodes would look slow next to this one
+	if w.excuse != nil { // atMost stays, or other nodes would look slow next to this one
 		lasting = min(lasting, w.excuse.withoutLoad)
 	}
 	var d delays

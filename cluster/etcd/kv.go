@@ -95,8 +95,8 @@ func (s kvService) applyOp(ctx context.Context, op kv.Op, bytes int) (*responseB
 }
 
 // applyTxn proposes a transaction; bytes is the memory that the client's request holds. If the
-// reply lacks what the transaction read, applyTxn reads that from the MVCC history. q is the request
-// that t was made from, or nil if t has no range.
+// reply lacks what the transaction read, applyTxn reads that from the MVCC history. q is the
+// request that t was made from, or nil if t has no range.
 func (s kvService) applyTxn(
 	ctx context.Context, t *kv.Txn, q *pb.TxnRequest, bytes int,
 ) (*responseBuilder, *kv.TxnResponse, error) {

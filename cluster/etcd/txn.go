@@ -154,7 +154,8 @@ type responseBuilder struct {
 
 // useParts makes the builder put the keys of t into r, unless they are few and small.
 func (o *responseBuilder) useParts(r *parts.Response, t *kv.TxnResponse) {
-	if keys, bytes := kvconvert.TxnResponseSize(t); r != nil && (len(o.deferred) > 0 || keys*kv.ItemOverheadBytes+bytes > partBytesMax) {
+	keys, bytes := kvconvert.TxnResponseSize(t)
+	if r != nil && (len(o.deferred) > 0 || keys*kv.ItemOverheadBytes+bytes > partBytesMax) {
 		o.parts, r.Revision = r, o.after-min(o.after, 1)
 		r.Lists = map[proto.Message]parts.List{}
 	}

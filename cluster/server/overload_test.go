@@ -58,7 +58,8 @@ func TestCallsThatWaitForASecondAreRefusedOnEveryAPI(t *testing.T) {
 	callers.Go(func() {
 		_, err := kvpb.NewKVClient(own.dial()).Put(background(t), &kvpb.PutRequest{Key: key})
 		if assert.Equal(t, codes.ResourceExhausted, status.Code(err)) {
-			assert.Equal(t, time.Second, status.Convert(err).Details()[1].(*errdetails.RetryInfo).RetryDelay.AsDuration())
+			advice := status.Convert(err).Details()[1].(*errdetails.RetryInfo)
+			assert.Equal(t, time.Second, advice.RetryDelay.AsDuration())
 		}
 	})
 	callers.Go(func() {
@@ -67,13 +68,14 @@ func TestCallsThatWaitForASecondAreRefusedOnEveryAPI(t *testing.T) {
 	})
 	callers.Go(func() {
 		r := pipelined(t, own, &kvpb.Operation{Kind: kvpb.OperationKind_OPERATION_KIND_PUT, Key: key})
-		assert.Equal(t, kvpb.Reason_REASON_OVERLOADED, r.GetFailure().GetReason())
+		assert.Equal(t, kvpb.Reason_REASON_OVERLOADED, r.Reason)
 	})
 
 	// Leases and operators don't wait.
 	r, text := post(t, "POST", "http://"+own.http+"/leases/5/keep-alive", nil)
 	require.Equal(t, http.StatusOK, r.StatusCode, text)
-	require.Nil(t, pipelined(t, own, &kvpb.Operation{Kind: kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, Lease: 5}).Failure)
+	renewed := pipelined(t, own, &kvpb.Operation{Kind: kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, Lease: 5})
+	require.Positive(t, renewed.TtlMillis)
 	_, err := etcdpb.NewMaintenanceClient(etcd.dial()).Status(background(t), &etcdpb.StatusRequest{})
 	require.NoError(t, err)
 	callers.Wait()

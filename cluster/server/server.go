@@ -74,8 +74,9 @@ func New(o Options) (*Server, error) {
 		return nil, fmt.Errorf("server: openapi.yaml: %w", err)
 	}
 	return &Server{
-		service: core, httpAPI: httpAPI, grpcAPI: grpcapi.New(core), headers: &admission.Quota{Limit: core.Anonymous.Limit},
-		http: httpAPI.NewPublicServer(), admin: httpAPI.NewAdminServer(), failed: make(chan error, 6),
+		service: core, httpAPI: httpAPI, grpcAPI: grpcapi.New(core),
+		headers: &admission.Quota{Limit: core.Anonymous.Limit},
+		http:    httpAPI.NewPublicServer(), admin: httpAPI.NewAdminServer(), failed: make(chan error, 6),
 	}, nil
 }
 

@@ -290,14 +290,15 @@ func TestNoCallerExhaustsANode(t *testing.T) {
 				Key: make([]byte, 4000)})))
 		}},
 		{"bodies of unknown length", func(n smallNode) {
-			n.flood(n.etcd, 400, http1("POST /v3/kv/put HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n"+
-				"100000\r\n"+strings.Repeat(" ", 1<<20-1)))
+			n.flood(n.etcd, 400, http1("POST /v3/kv/put HTTP/1.1\r\nHost: localhost\r\n"+
+				"Transfer-Encoding: chunked\r\n\r\n100000\r\n"+strings.Repeat(" ", 1<<20-1)))
 		}},
 		{"a delete of all small keys is returned and watched", func(n smallNode) {
 			ctx, cancel := context.WithCancel(n.Context())
 			defer cancel()
 			events := n.watch(ctx, &pb.WatchCreateRequest{Key: small.Key, RangeEnd: small.RangeEnd, PrevKv: true})
-			r, err := n.kv.DeleteRange(ctx, &pb.DeleteRangeRequest{Key: small.Key, RangeEnd: small.RangeEnd, PrevKv: true})
+			all := &pb.DeleteRangeRequest{Key: small.Key, RangeEnd: small.RangeEnd, PrevKv: true}
+			r, err := n.kv.DeleteRange(ctx, all)
 			require.NoError(n, err)
 			require.Len(n, r.PrevKvs, smallKeys)
 			deleted, err := events.Recv()

@@ -19,7 +19,7 @@ type Gate struct {
 	mu      sync.Mutex
 	limit   int // at least limitMin
 	inside  int
-	waiting list.List // of chan struct{}, oldest first; bounded by the quotas of calls and connections
+	waiting list.List // of chan struct{}, oldest first; Quota and Listener bound them
 	closed  bool
 
 	limitMin  int

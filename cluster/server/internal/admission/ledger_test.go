@@ -225,7 +225,7 @@ func TestSharedBytesCountOnce(t *testing.T) {
 	for _, w := range watchers {
 		w.Close()
 	}
-	require.Zero(t, b.Usage())
+	require.Equal(t, Usage{Limit: b.Limit}, b.Usage())
 }
 
 // requireConsistent recomputes the ledger's sums from the claims, and checks its invariants.

@@ -2,8 +2,8 @@ package admission
 
 import "github.com/prometheus/client_golang/prometheus"
 
-// Collector exports the metrics of budgets and quotas. A budget's key in the map is the label value of its
-// metrics.
+// Collector exports the metrics of budgets and quotas. A budget's key in the map is the label value
+// of its metrics.
 type Collector map[string]interface{ Usage() Usage }
 
 func budgetMetric(name, help string) *prometheus.Desc {

@@ -16,7 +16,8 @@ const (
 	// being refused. At the bound the connection is not read, so a client that reads no refusals
 	// can't have more.
 	uncountedStreamsMax = 16
-	// uncountedWaitMax bounds that pause for each stream, in case gRPC ends a stream without a frame.
+	// uncountedWaitMax bounds that pause for each stream, in case gRPC ends a stream without a
+	// frame.
 	uncountedWaitMax = time.Second
 )
 

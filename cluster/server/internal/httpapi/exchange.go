@@ -53,7 +53,7 @@ type exchange struct {
 	status        int                 // 0 until the response's header is written
 	bytesIn       int                 // bytes of keys and values, for metrics
 	bytesOut      int                 // bytes of values, for metrics
-	hold          admission.Hold      // for the keys of a response; the limit on connections covers the rest
+	hold          admission.Hold      // for long headers, and the keys of a response
 	download      *admission.Transfer // nil until the response needs a part of the budget
 }
 

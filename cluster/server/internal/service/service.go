@@ -35,7 +35,8 @@ type Service struct {
 	// can't cause the eviction of clients on the access list.
 	Arriving, Leaving, Anonymous *admission.Budget
 	// Calls bounds the memory of the calls in progress themselves, and Streams that of watches and
-	// of calls that may last, such as those that wait for a lock. Operations is for those of pipelines.
+	// of calls that may last, such as those that wait for a lock. Operations is for those of
+	// pipelines.
 	Calls, Streams, Operations *admission.Quota
 }
 

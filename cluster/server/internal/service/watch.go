@@ -45,8 +45,8 @@ type Watch struct {
 }
 
 const (
-	// watchBytes is the memory of a watch apart from its keys: a stack, its state in several layers,
-	// and a small batch.
+	// watchBytes is the memory of a watch apart from its keys: a stack, its state in several
+	// layers, and a small batch.
 	watchBytes = 8 << 10
 	// watchKeyCopies is how often a watch's keys may be in memory. A lock's waiter has the most.
 	watchKeyCopies = 12
