@@ -59,7 +59,7 @@ func (s *etcdServer) RegisterService(d *grpc.ServiceDesc, service any) {
 					return handle(ctx, q)
 				})
 			if err == nil {
-				k.deliver(response)
+				err = k.deliver(response)
 			}
 			return err
 		}

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
@@ -108,16 +109,21 @@ func (k *etcdCall) SendMsg(sent any) error {
 	if err := k.ctx.Err(); err != nil {
 		return err
 	}
-	k.deliver(sent)
-	return nil
+	return k.deliver(sent)
 }
 
 // deliver decodes a response, and gives it to the client.
-func (k *etcdCall) deliver(sent any) {
+func (k *etcdCall) deliver(sent any) (err error) {
 	response, valueBytes := sent, etcd.ValueBytes(sent)
 	switch r := sent.(type) {
 	case *etcd.Page:
 		response = k.decodePage(r)
+	case *parts.Response:
+		if response, err = k.decodeParts(r); err != nil {
+			k.Disturbed = true
+			k.end(errConnectionLost) // as the server does
+			return err
+		}
 	case proto.Message:
 		if r.ProtoReflect().Descriptor().ParentFile().Package() != "etcdserverpb" {
 			response = new(etcdmodel.LockMessage)
@@ -126,6 +132,33 @@ func (k *etcdCall) deliver(sent any) {
 	}
 	k.checkKeysSent(response, valueBytes)
 	k.onResponse(response)
+	return nil
+}
+
+// decodeParts encodes a response in parts as the server's codec does, and decodes it. It fails if a
+// part can't be loaded.
+func (k *etcdCall) decodeParts(r *parts.Response) (proto.Message, error) {
+	var encoded []byte
+	all, size := r.Encoding()
+	for _, part := range all {
+		loaded, err := part.Load()
+		if err != nil {
+			return nil, err
+		}
+		switch m := loaded.(type) {
+		case []byte:
+			encoded = append(encoded, m...)
+		case *etcd.Page:
+			encoded = m.Append(encoded)
+		case proto.Message:
+			encoded, _ = proto.MarshalOptions{}.MarshalAppend(encoded, m)
+		}
+	}
+	into := r.Shell.ProtoReflect().New().Interface()
+	if err := proto.Unmarshal(encoded, into); err != nil || len(encoded) != size {
+		k.fail("parts of %d bytes are encoded in %d, and decode with the error %v", size, len(encoded), err)
+	}
+	return into, nil
 }
 
 // decodePage encodes a page as the server's codec does, and decodes it. The codec splits a large

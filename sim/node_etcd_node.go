@@ -170,6 +170,10 @@ func (s *etcdServer) ReserveKeys(context.Context, int) error {
 	return s.maybeRefuse(policy.ReasonOverloaded)
 }
 
+// HeldKeysMax makes the handlers defer the keys of all but tiny responses, in the runs in which a
+// transaction may be refused for its reads anyway.
+func (s *etcdServer) HeldKeysMax() int { return int(s.knobs.EtcdTxnKeys) / 4 }
+
 func (s *etcdServer) ReserveEvents(ctx context.Context, _ int) (release func()) {
 	if ctx.Err() != nil {
 		return nil

@@ -11,6 +11,9 @@ func onTick(w *World, ev *event) {
 	w.reschedule(ev, p.clock.worldDuration(int64(w.plan.Node.Tick)))
 	if w.now < p.cpu.busyUntil {
 		w.probe(probeStepDelaysTick)
+		if w.plan.Cost.Write > 0 { // the simulated clients do not pause when the node sheds load
+			p.inbox.Event(cluster.Event{Kind: cluster.EventCrowded})
+		}
 	}
 	p.inbox.Tick()
 	p.wake(0)

@@ -12,7 +12,8 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
-	"github.com/lockstepdb/lockstep/cluster/internal/parts"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -148,8 +149,13 @@ func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.Ran
 	}
 	keys, err := s.countKeysAbove(&r, s.knobs.EtcdUnreservedKeys.Or(unreservedKeysMax))
 	if keys > s.heldKeysMax && s.canDefer() && isInStoreOrder(q) {
-		r.Revision = cmp.Or(r.Revision, s.node.Machine().Revision())
-		return s.deferKeys(ctx, r, asRange)
+		fixed := r
+		fixed.Revision = cmp.Or(r.Revision, s.node.Machine().Revision())
+		// A compaction meanwhile must not fail a read of the newest revision.
+		result, deferred, err := s.deferKeys(ctx, fixed, asRange)
+		if r.Revision != 0 || reasonOf(err) != outcome.ReasonCompacted {
+			return result, deferred, err
+		}
 	}
 	result, err := s.readCounted(ctx, &r, keys, err)
 	return result, nil, err

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/lockstepdb/lockstep/cluster/internal/parts"
+	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -139,8 +139,8 @@ func (s *service) deferKeys(
 		if err := ctx.Err(); err != nil {
 			return result, nil, status.FromContextError(err).Err()
 		}
-		if r.Limit = streamKeysMax; left > 0 {
-			r.Limit = min(left, streamKeysMax)
+		if r.Limit = s.knobs.EtcdStreamKeys.Or(streamKeysMax); left > 0 {
+			r.Limit = min(left, r.Limit)
 		}
 		found, err := read(r)
 		if len(d.parts) == 0 {

@@ -7,8 +7,8 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/lockstepdb/lockstep/cluster/internal/parts"
 	"github.com/lockstepdb/lockstep/internal/kvconvert"
+	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -156,7 +156,7 @@ type responseBuilder struct {
 func (o *responseBuilder) useParts(r *parts.Response, t *kv.TxnResponse) {
 	keys, bytes := kvconvert.TxnResponseSize(t)
 	if r != nil && (len(o.deferred) > 0 || keys*kv.ItemOverheadBytes+bytes > partBytesMax) {
-		o.parts, r.Revision = r, o.after-min(o.after, 1)
+		o.parts, r.Revision = r, uint64(o.revision()-1) // the one before the transaction
 		r.Lists = map[proto.Message]parts.List{}
 	}
 }

@@ -4,7 +4,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/lockstepdb/lockstep/cluster/internal/parts"
+	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -19,11 +19,11 @@ func (s *service) defersEvents(bytes int) bool {
 func (w *watchStream) sendDeferred(one *watcher) error {
 	revision, wanted := one.splitRevision, WatchRequest(one.request)
 	read := func(r *kv.ChangeReader) (*pb.WatchResponse, error) {
-		events := one.events(readChanges(r, wanted, revision, largePartBytesMax))
+		events := one.events(readChanges(r, wanted, revision, w.knobs.EtcdFragmentBytes.Or(largePartBytesMax)))
 		return &pb.WatchResponse{Events: events}, r.Err()
 	}
 	var all []parts.Part
-	valueBytes := 0
+	var valueBytes []int // of each part
 	reader, err := w.Machine().RetainedChanges(revision - 1)
 	for err == nil {
 		start := reader
@@ -31,7 +31,7 @@ func (w *watchStream) sendDeferred(one *watcher) error {
 		if found, err = read(&reader); len(found.Events) == 0 {
 			break
 		}
-		valueBytes += ValueBytes(found)
+		valueBytes = append(valueBytes, ValueBytes(found))
 		all = append(all, parts.Part{Size: proto.Size(found), Load: func() (any, error) { return read(&start) }})
 	}
 	for err == nil && len(all) > 0 && w.ctx.Err() == nil {
@@ -40,12 +40,15 @@ func (w *watchStream) sendDeferred(one *watcher) error {
 			n = 1
 		}
 		shell := &pb.WatchResponse{Header: w.header(revision), WatchId: one.id, Fragment: n < len(all)}
-		r := &parts.Response{Shell: shell, Keys: 2 * n, ValueBytes: valueBytes}
+		r := &parts.Response{Shell: shell, Keys: 2 * n}
+		for _, bytes := range valueBytes[:n] {
+			r.ValueBytes += bytes
+		}
 		r.Add(shell, "events", all[:n])
 		if err := w.stream.SendMsg(r); err != nil {
 			w.fail(err)
 		}
-		all, valueBytes = all[n:], 0
+		all, valueBytes = all[n:], valueBytes[n:]
 	}
 	return err
 }

@@ -316,7 +316,7 @@ func TestTheResponseOfALargeTransactionIsCounted(t *testing.T) {
 	c := etcd.dialRaw(t, window(1000))
 	c.request(1, "/etcdserverpb.KV/Txn", &etcdpb.TxnRequest{Success: slices.Repeat([]*etcdpb.RequestOp{all}, ranges)})
 	c.untilData()
-	require.InEpsilon(t, ranges*keys*grpcapi.PageKeyBytes, own.Leaving.Usage().Bytes, 0.3)
+	require.InEpsilon(t, ranges*keys*grpcapi.PageKeyBytes, own.Leaving.Usage().Bytes, 0.2)
 }
 
 func TestAReadThatWaitsTooLongIsRefused(t *testing.T) {

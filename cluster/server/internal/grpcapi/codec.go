@@ -3,7 +3,7 @@ package grpcapi
 import (
 	"sync/atomic"
 
-	"github.com/lockstepdb/lockstep/cluster/internal/parts"
+	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"google.golang.org/grpc/mem"
 	protobuf "google.golang.org/protobuf/proto"
 )
