@@ -304,6 +304,11 @@ func TestNoCallerExhaustsANode(t *testing.T) {
 			deleted, err := events.Recv()
 			require.NoError(n, err)
 			require.Len(n, deleted.Events, smallKeys)
+			for i, e := range deleted.Events {
+				if string(e.Kv.Key) != fmt.Sprintf("small/%06d", i) || !proto.Equal(e.PrevKv, r.PrevKvs[i]) {
+					n.Fatalf("key %d was returned as %v and watched as %v", i, r.PrevKvs[i], e)
+				}
+			}
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
