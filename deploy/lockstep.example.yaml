@@ -262,10 +262,10 @@ server:
   # Default: 10s. Values: 10ms..10m.
   request-timeout: 10s
 
-  # Most requests in progress, by default at most 64 for each MiB of memory-limit; further ones are
-  # refused as overload.
-  # Default: 65536. Values: 1..4,194,304.
-  pending-max: 65536
+  # Most requests in progress; further ones are refused as overload; 0 means 64 for each MiB of
+  # memory-limit, at most 65,536.
+  # Default: 0. Values: 0..4,194,304.
+  pending-max: 0
 
   # Whether a follower forwards a write to the leader or redirects the client; auto forwards gRPC
   # and redirects HTTP.
@@ -296,11 +296,11 @@ server:
   # Default: 10s. Values: 1ms..10m.
   stop-timeout: 10s
 
-  # Most client connections on each of the HTTP, gRPC and etcd ports, by default at most one for
-  # each MiB of memory-limit, or fewer if the limit on open files is low; a further connection
-  # replaces an unused one, or is closed at once.
-  # Default: 8192. Values: 1..1,048,576.
-  connections-max: 8192
+  # Most client connections on each of the HTTP, gRPC and etcd ports, or fewer if the limit on open
+  # files is low; a further connection replaces an unused one, or is closed at once; 0 means one for
+  # each MiB of memory-limit, at most 8,192.
+  # Default: 0. Values: 0..1,048,576.
+  connections-max: 0
 
   # Most concurrent calls and streams on one gRPC connection; etcd's port allows 16 times as many.
   # Default: 1024. Values: 1..1,048,576.

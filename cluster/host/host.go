@@ -139,15 +139,15 @@ func openHost(c Config, d Dependencies, dir *directory, a *applicant) (*Host, er
 	if err != nil {
 		return nil, err
 	}
+	if c, _, err = c.WithinMemory(); err != nil {
+		return nil, err
+	}
 	descriptors, err := divideDescriptors(limit, len(c.Peers), c.Server.ConnectionsMax)
 	if err != nil {
 		return nil, err
 	}
 	if c.EtcdAddress != "" || d.Listeners.Etcd != nil {
 		descriptors = descriptors.withEtcd()
-	}
-	if c, _, err = c.WithinMemory(); err != nil {
-		return nil, err
 	}
 	sec, err := openSecurity(&c)
 	if err != nil {

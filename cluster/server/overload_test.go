@@ -1,6 +1,9 @@
 package server
 
 import (
+	"bytes"
+	"crypto/tls"
+	"fmt"
 	"io"
 	"net/http"
 	"strings"
@@ -12,10 +15,13 @@ import (
 	"github.com/stretchr/testify/require"
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"golang.org/x/net/http2"
+	"golang.org/x/net/http2/hpack"
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
@@ -149,4 +155,75 @@ func TestABodyOfUnknownLengthReservesInSteps(t *testing.T) {
 		require.Len(t, item.Value, size)
 		own.requireNothingHeld()
 	}
+}
+
+// A caller without a token who reads no denial keeps no one out.
+func TestUnreadDenialsHoldNoQuota(t *testing.T) {
+	own := start(t, func(o *Options) {
+		o.Access, o.MemoryLimit, o.BodyTimeout = newAccessList(t), 16<<20, time.Hour
+	})
+	c := own.dialRaw(t, plain)
+	get := message(&kvpb.GetRequest{Key: []byte("k")})
+	for stream, err := uint32(1), error(nil); err == nil; stream += 2 { // until the node stops reading
+		c.SetWriteDeadline(time.Now().Add(200 * time.Millisecond))
+		c.call(stream, "/lockstep.kv.v1.KV/Get")
+		err = c.WriteData(stream, true, get)
+	}
+	eventually(t, "the denials hold nothing", func() bool { return own.Calls.Usage().Bytes == 0 })
+}
+
+// net/http writes a small response of HTTP/2 after its handler, unless that flushes it.
+func TestUnreadResponsesOfTheGatewayAreCounted(t *testing.T) {
+	f := certificatetest.New(t)
+	_, etcd := startWithEtcd(t, func(o *Options) {
+		o.TLS, o.Access, o.BodyTimeout = f.Keyring("demo", 1).ForClients(), newAccessList(t), time.Hour
+	})
+	config := f.ToServers()
+	config.NextProtos = []string{"h2", "http/1.1"}
+	conn, err := tls.Dial("tcp", etcd.grpcAddr, config)
+	require.NoError(t, err)
+	defer conn.Close()
+	io.WriteString(conn, http2.ClientPreface)
+	framer := http2.NewFramer(conn, nil)
+	framer.WriteSettings(window(0))
+	for i, token := range []string{"wrong", readerToken} {
+		var block bytes.Buffer
+		for _, h := range [][2]string{{":method", "POST"}, {":scheme", "https"}, {":authority", "localhost"},
+			{":path", "/v3/maintenance/status"}, {"authorization", token}} {
+			hpack.NewEncoder(&block).WriteField(hpack.HeaderField{Name: h[0], Value: h[1], Sensitive: true})
+		}
+		require.NoError(t, framer.WriteHeaders(http2.HeadersFrameParam{
+			StreamID: uint32(2*i + 1), BlockFragment: block.Bytes(), EndHeaders: true, EndStream: true,
+		}))
+	}
+	held := func() [2]int64 { return [2]int64{etcd.Anonymous.Usage().Bytes / kib, etcd.Calls.Usage().Bytes / kib} }
+	eventually(t, "each counts", func() bool { return held() == [2]int64{32, 32} })
+	time.Sleep(50 * time.Millisecond)
+	require.Equal(t, [2]int64{32, 32}, held())
+	conn.Close()
+	eventually(t, "nothing is held", func() bool { return held() == [2]int64{} })
+}
+
+// Reads whose keys the quota can't spare wait for memory, and are not refused.
+func TestReadsWaitWhileTheirQuotaIsShort(t *testing.T) {
+	own, etcd := startWithEtcd(t, func(o *Options) { o.MemoryLimit = 16 << 20 })
+	const keys = 400
+	for i := range keys {
+		own.node.write(fmt.Sprint("k", i), "v")
+	}
+	others := admission.Hold{Quota: own.Calls}
+	others.Add(own.Calls.Limit - 1)
+	page, err := etcdpb.NewKVClient(etcd.dial()).Range(background(t),
+		&etcdpb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l")})
+	require.NoError(t, err)
+	require.Len(t, page.Kvs, keys)
+	eventually(t, "the call has ended", func() bool { return own.Calls.Usage().Bytes < own.Calls.Limit })
+	native, err := kvpb.NewKVClient(own.dial()).Range(background(t),
+		&kvpb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l")})
+	require.NoError(t, err)
+	require.Len(t, native.Items, keys)
+	others.Add(own.Calls.Limit)
+	_, text := post(t, "GET", "http://"+own.http+"/keys?prefix=k", nil)
+	require.Equal(t, keys, strings.Count(text, `"key"`))
+	own.requireNothingHeld()
 }

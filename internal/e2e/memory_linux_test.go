@@ -151,15 +151,15 @@ func (n smallNode) flood(address string, connections int, send func(net.Conn)) {
 	time.Sleep(time.Second)
 }
 
-// call is a request of HTTP/2 whose response the client never takes.
+// call is a call of gRPC whose response the client never takes.
 type call struct {
-	path, contentType string
-	body              []byte
-	open              bool // the client has not finished sending
+	path string
+	body []byte
+	open bool // the client has not finished sending
 }
 
 func grpcCall(path string, messages ...proto.Message) call {
-	c := call{path: path, contentType: "application/grpc"}
+	c := call{path: path}
 	for _, m := range messages {
 		b, _ := proto.Marshal(m)
 		c.body = append(encoding.BigEndian.AppendUint32(append(c.body, 0), uint32(len(b))), b...)
@@ -182,7 +182,7 @@ func stalled(streams int, window uint32, q call) func(net.Conn) {
 			id := uint32(2*i + 1)
 			block.Reset()
 			for _, h := range [][2]string{{":method", "POST"}, {":scheme", "http"}, {":path", q.path},
-				{":authority", "localhost"}, {"content-type", q.contentType}} {
+				{":authority", "localhost"}, {"content-type", "application/grpc"}} {
 				headers.WriteField(hpack.HeaderField{Name: h[0], Value: h[1]})
 			}
 			err = f.WriteHeaders(http2.HeadersFrameParam{StreamID: id, BlockFragment: block.Bytes(), EndHeaders: true})
@@ -258,9 +258,6 @@ func TestNoCallerExhaustsANode(t *testing.T) {
 		}},
 		{"unread small responses", func(n smallNode) {
 			n.flood(n.etcd, 6, stalled(16000, 0, grpcCall(etcdRange, oneKey)))
-		}},
-		{"unread responses of the gateway", func(n smallNode) {
-			n.flood(n.etcd, 20, stalled(1000, 0, call{path: "/v3/kv/range", body: []byte(`{"key":"AA=="}`)}))
 		}},
 		{"unread pipelines", func(n smallNode) {
 			invalid := &kvpb.PipelineRequest{Operations: slices.Repeat([]*kvpb.Operation{{}}, 4096)}

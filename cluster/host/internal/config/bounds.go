@@ -68,9 +68,9 @@ func Bounds(c *Config) []Bound {
 		newBound("kv.rebuild-deletes-min", k.RebuildDeletesMin, 0, kv.RebuildMinLimit),
 
 		newBound("server.request-timeout", s.RequestTimeout, Duration(10*time.Millisecond), Duration(10*time.Minute)),
-		newBound("server.pending-max", s.PendingMax, 1, 1<<22),
+		newBound("server.pending-max", s.PendingMax, 0, 1<<22),
 		newBound("server.stop-timeout", s.StopTimeout, Duration(time.Millisecond), Duration(10*time.Minute)),
-		newBound("server.connections-max", s.ConnectionsMax, 1, 1<<20),
+		newBound("server.connections-max", s.ConnectionsMax, 0, 1<<20),
 		newBound("server.streams-max", s.StreamsMax, 1, 1<<20),
 		newBound("server.watchers-max", s.WatchersMax, 1, 1<<24),
 		newBound("server.etcd-txn-operations-max", s.EtcdTxnOperationsMax, 0, kv.TxnOperationsLimit),

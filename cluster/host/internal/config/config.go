@@ -195,7 +195,7 @@ type ServerConfig struct {
 
 	// The remaining fields limit what clients may use. Further limits are derived from them and
 	// from the sizes of keys and values; see server.Options.
-	ConnectionsMax int `koanf:"connections-max"` // for each listener for clients
+	ConnectionsMax int `koanf:"connections-max"` // for each listener for clients; 0: see WithinMemory
 	StreamsMax     int `koanf:"streams-max"`     // concurrent calls on a gRPC connection
 	WatchersMax    int `koanf:"watchers-max"`    // concurrent watches on this node
 	// EtcdTxnOperationsMax is etcd's --max-txn-ops: the most compares of a transaction on etcd's
@@ -249,8 +249,8 @@ func Default() Config {
 			LeaseTimeMin: millis(limits.LeaseMillisMin),
 		},
 		Server: ServerConfig{
-			RequestTimeout: Duration(api.RequestTimeout), PendingMax: node.PendingMax, Writes: api.Writes,
-			FollowerReads: true, StopTimeout: replica.StopNanos, ConnectionsMax: api.ConnectionsMax,
+			RequestTimeout: Duration(api.RequestTimeout), Writes: api.Writes,
+			FollowerReads: true, StopTimeout: replica.StopNanos,
 			StreamsMax: api.StreamsMax, WatchersMax: watch.Options{}.WithDefaults().WatchersMax,
 			HeaderTimeout: Duration(api.ReadHeaderTimeout), BodyTimeout: Duration(api.BodyTimeout),
 			IdleTimeout: Duration(api.IdleTimeout), EtcdTxnOperationsMax: api.EtcdTxnOperationsMax,

@@ -82,7 +82,7 @@ func TestValidateNamesTheFieldItsValueAndWhatToDo(t *testing.T) {
 		{func(c *Config) { c.KV.RebuildSparseRatio = math.NaN() },
 			`kv.rebuild-sparse-ratio is "NaN": it must be from 0 (the default) to 0.9`},
 		{func(c *Config) { c.KV.RebuildSparseRatio = 2 }, `kv.rebuild-sparse-ratio is "2"`},
-		{func(c *Config) { c.Server.PendingMax = 0 }, `server.pending-max is "0": it must be from 1`},
+		{func(c *Config) { c.Server.PendingMax = -1 }, `server.pending-max is "-1": it must be from 0`},
 		{func(c *Config) {
 			c.Server.CORSOrigins = []string{"https://a.example/", "c.example"}
 		}, `server.cors-origins is "c.example": an origin begins with its scheme: write it like https://example.org`},
@@ -214,7 +214,7 @@ func TestDefaultsForCallersFollowTheMemoryLimit(t *testing.T) {
 		require.NoError(t, err)
 		return [2]int{c.Server.ConnectionsMax, c.Server.PendingMax}
 	}
-	require.Equal(t, [2]int{256, 16384}, derived(256<<20, 8192))
-	require.Equal(t, [2]int{8192, 65536}, derived(64<<30, 8192))
-	require.Equal(t, [2]int{5000, 16384}, derived(256<<20, 5000), "the operator's choice stays")
+	require.Equal(t, [2]int{256, 16384}, derived(256<<20, 0))
+	require.Equal(t, [2]int{8192, 65536}, derived(64<<30, 0))
+	require.Equal(t, [2]int{8192, 16384}, derived(256<<20, 8192), "the operator's choice stays")
 }

@@ -2,8 +2,10 @@ package config
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io/fs"
+	"math"
 	"os"
 	"path"
 	"strconv"
@@ -42,6 +44,7 @@ func (c Config) WithinMemory() (Config, map[string]string, error) {
 		case c.KV.DataBytesMax == 0:
 			return c, why, fmt.Errorf("can't determine the memory size; set memory-limit: %w", err)
 		default:
+			c.deriveCallerLimits(why)
 			return c, why, nil
 		}
 	}
@@ -51,14 +54,21 @@ func (c Config) WithinMemory() (Config, map[string]string, error) {
 	if usual := defaults.KV.HistoryBytes; c.KV.HistoryBytes == usual && c.MemoryLimit/16 < usual {
 		c.KV.HistoryBytes, why["kv.history-bytes"] = c.MemoryLimit/16, "a sixteenth of the memory limit"
 	}
-	derive := func(key string, count *int, usual int, memoryEach Size) {
-		if most := int(max(c.MemoryLimit, derivedMemoryMin) / memoryEach); *count == usual && most < usual {
-			*count, why[key] = most, fmt.Sprintf("one for each %d KiB of the memory limit", memoryEach>>10)
+	c.deriveCallerLimits(why)
+	return c, why, nil
+}
+
+// deriveCallerLimits fills in the limits on connections and requests that are 0.
+func (c *Config) deriveCallerLimits(why map[string]string) {
+	memory := max(cmp.Or(c.MemoryLimit, math.MaxInt64), derivedMemoryMin)
+	derive := func(key string, count *int, most int, memoryEach Size) {
+		if *count == 0 {
+			*count = int(min(Size(most), memory/memoryEach))
+			why[key] = fmt.Sprintf("one for each %d KiB of the memory limit, at most %d", memoryEach>>10, most)
 		}
 	}
-	derive("server.connections-max", &c.Server.ConnectionsMax, defaults.Server.ConnectionsMax, memoryPerConnection)
-	derive("server.pending-max", &c.Server.PendingMax, defaults.Server.PendingMax, memoryPerRequest)
-	return c, why, nil
+	derive("server.connections-max", &c.Server.ConnectionsMax, 8192, memoryPerConnection)
+	derive("server.pending-max", &c.Server.PendingMax, 65536, memoryPerRequest)
 }
 
 // A node has this much memory for each connection that a listener accepts by default, and for each

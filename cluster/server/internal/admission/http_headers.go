@@ -27,12 +27,8 @@ func TrackHeaders(conn net.Conn, state http.ConnState) {
 		return
 	}
 	c.inHeaders.Store(state == http.StateNew || state == http.StateIdle)
-	c.headerBytes.Store(0)
-	if counted := c.headersCounted.Swap(0); counted > 0 {
-		c.headers.Release(0)
-		c.headersHold.Add(-counted)
-	}
-	if state == http.StateClosed {
+	c.isNew.Store(state == http.StateNew)
+	if c.releaseHeaders(); state == http.StateClosed {
 		c.headers.Close()
 		c.headersHold.Close()
 	}
@@ -61,6 +57,22 @@ func (c *Connection) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Evict implements Holder for the connection's unfinished headers. No handler has seen them, so the
-// request has no effect.
+// forgetHello runs before a write. A write that precedes the first request is TLS's handshake, so
+// what was read until then were no headers.
+func (c *Connection) forgetHello() {
+	if c.isNew.Load() && c.isNew.Swap(false) {
+		c.releaseHeaders()
+	}
+}
+
+func (c *Connection) releaseHeaders() {
+	c.headerBytes.Store(0)
+	if counted := c.headersCounted.Swap(0); counted > 0 {
+		c.headers.Release(0)
+		c.headersHold.Add(-counted)
+	}
+}
+
+// Evict implements Holder by closing the connection. It is for what a client without a token
+// holds, such as unfinished headers.
 func (c *Connection) Evict(_, _ bool) { go c.Close() }

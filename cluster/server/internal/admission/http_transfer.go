@@ -151,7 +151,8 @@ func (b *Body) readClaimed(w http.ResponseWriter, r *http.Request, from io.Reade
 	held := streamBytes
 	for err == nil && len(b.Bytes) < size {
 		next := size
-		if r.ContentLength < 0 {
+		// Many bodies that wait after a large step would overflow the budget, and evict each other.
+		if r.ContentLength < 0 && (len(b.Bytes) == SmallBytesMax || l.Budget.Usage().Bytes < l.Budget.Limit/8) {
 			next = min(size, growthFactor*len(b.Bytes))
 		}
 		// The clock starts anew with the reservation. What has arrived is charged meanwhile.

@@ -131,7 +131,7 @@ type Connection struct {
 	writer atomic.Pointer[Claim] // gets the progress of writes, during Transfer.WriteChunk
 
 	// See http_headers.go.
-	inHeaders                   atomic.Bool
+	inHeaders, isNew            atomic.Bool
 	headerBytes, headersCounted atomic.Int64
 	headers                     Claim
 	headersHold                 Hold
@@ -181,6 +181,7 @@ const writeTicks = 4
 
 // Write fails if the client takes no byte for Listener.WriteTimeout.
 func (c *Connection) Write(b []byte) (written int, err error) {
+	c.forgetHello()
 	claim := c.writer.Load()
 	if claim == nil {
 		return c.write(b)

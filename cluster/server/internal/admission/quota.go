@@ -68,6 +68,12 @@ func (h *Hold) Cover(bytes int64) bool {
 	return true
 }
 
+// CoverIfSpare is Cover for a read that can wait for other memory. It leaves half of the quota to
+// the calls that can't.
+func (h *Hold) CoverIfSpare(bytes int64) bool {
+	return bytes <= max(h.covered, SmallBytesMax) || !h.Quota.IsHalfUsed() && h.Cover(bytes)
+}
+
 // Add adds bytes, which may be negative, even beyond the limit.
 func (h *Hold) Add(bytes int64) {
 	h.mu.Lock()

@@ -24,6 +24,8 @@ type exchange struct {
 	route route
 	began time.Time
 
+	isAuthorized bool // the call has passed the access list
+
 	// See request.go.
 	body       admission.Body // what Receive has not decoded yet
 	isReceived bool           // the request is complete, so the connection counts as busy

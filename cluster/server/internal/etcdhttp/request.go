@@ -29,6 +29,7 @@ const (
 // Open implements grpcapi.GatewayMessages. It reads the complete body, also that of a stream: most
 // clients of HTTP/1.1 read no response before they have sent it.
 func (x *exchange) Open(l grpcapi.MessageLimits) *service.Failure {
+	x.isAuthorized = true
 	bytesMax := base64.StdEncoding.EncodedLen(l.BytesMax)
 	err := x.body.Read(x.w, x.r, admission.BodyLimits{
 		Budget: l.Budget, BytesMax: bytesMax, Copies: bodyCopies, Timeout: x.s.BodyTimeout,

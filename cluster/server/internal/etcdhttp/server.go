@@ -51,11 +51,9 @@ func NewServer(api *grpcapi.Server) *http.Server {
 	return h
 }
 
-// ServeHTTP makes the checks that apply to all requests, and calls the gateway or a page.
-func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if !s.holdStream(w, r) {
-		return
-	}
+// serve makes the checks that apply to all requests, and calls the gateway or a page. It reports
+// whether the request was a call that passed the access list.
+func (s *server) serve(w http.ResponseWriter, r *http.Request) (authorized bool) {
 	x := &exchange{s: s, w: w, r: r, began: time.Now(), conn: r.Context().Value(connKey{}).(*portmux.Conn)}
 	defer x.finish()
 	if r.ContentLength == 0 {
@@ -83,4 +81,5 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	default:
 		x.servePage()
 	}
+	return x.isAuthorized
 }

@@ -36,6 +36,7 @@ type callState struct {
 	began     time.Time
 	headers   metadata.MD
 	grant     *access.Grant // set by authorizeCall
+	hasTurn   atomic.Bool   // see enterGate
 	complete  atomic.Bool   // all of the call has arrived in one frame
 
 	etcdMetrics *service.EtcdMethodMetrics // nil for a call of another API
@@ -293,6 +294,7 @@ func (c *callState) beginHandler(ctx context.Context, watchesRefused bool) error
 	err := c.s.authorizeCall(ctx, c)
 	if err != nil { // the refused call's message may never arrive completely
 		c.conn.closeUnlessUsed(c.s.BodyTimeout)
+		c.conn.uncount(c)
 	}
 	return err
 }

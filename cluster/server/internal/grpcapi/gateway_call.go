@@ -154,6 +154,7 @@ func (g gatewayStream) RecvMsg(message any) error {
 }
 
 func (g gatewayStream) SendMsg(message any) error {
+	g.call.leaveGate()
 	if err := g.call.holdResponse(message); err != nil {
 		return err
 	}

@@ -46,21 +46,37 @@ func (s *Server) handleUnary(
 		return nil, err
 	}
 	c := callOf(ctx)
-	if c.method.IsGated() {
-		if f := s.Enter(ctx); f != nil {
-			return nil, s.failOrContext(ctx, f)
-		}
-		defer s.Gate.Leave()
+	if err := c.enterGate(); err != nil {
+		return nil, err
 	}
+	defer c.leaveGate()
+	read := func() (any, error) { return handle(ctx, q) }
 	if c.transport != service.OverEtcd {
-		return handle(ctx, q)
+		return c.readWithinMemory(read)
 	}
 	if err := s.checkLeader(c); err != nil {
 		return nil, err
 	}
-	r, err := handle(ctx, q)
+	r, err := c.readWithinMemory(read)
 	c.delayRefusal(err)
 	return r, err
+}
+
+// enterGate waits for the call's turn, if its method needs one.
+func (c *callState) enterGate() error {
+	if !c.method.IsGated() {
+		return nil
+	}
+	f := c.s.Enter(c)
+	c.hasTurn.Store(f == nil)
+	return c.s.failOrContext(c, f)
+}
+
+// leaveGate ends the call's turn, if it has one. That must happen before it waits for its client.
+func (c *callState) leaveGate() {
+	if c.hasTurn.Swap(false) {
+		c.s.Gate.Leave()
+	}
 }
 
 // panicError logs a panic and returns the error for the client. The call may have taken effect.
@@ -124,12 +140,10 @@ func (c *callState) endsWithContext() bool {
 // handleStream runs a stream's handler until it returns, or the server stops.
 func (s *Server) handleStream(impl any, stream grpc.ServerStream, handle grpc.StreamHandler) error {
 	c := callOf(stream.Context())
-	if c.method.IsGated() {
-		if f := s.Enter(c); f != nil {
-			return s.failOrContext(c, f)
-		}
-		defer s.Gate.Leave()
+	if err := c.enterGate(); err != nil {
+		return err
 	}
+	defer c.leaveGate()
 	if c.endsWithContext() || c.mayPause() { // these handlers end by themselves
 		return s.handleWithRecovery(impl, stream, handle)
 	}

@@ -32,14 +32,21 @@ func (f *frameConn) openStream(c *callState) {
 		c.anonymous.claim.Progress(0, c.overheadBytes(), false)
 	default:
 		bytes := c.overheadBytes()
-		if c.method.IsLongLived() {
+		refusal := service.QuotaFull
+		switch {
+		case c.method == service.MethodWatch:
+			refusal = service.WatchersFull
+			fallthrough
+		case c.method == service.MethodLock, c.method == service.MethodCampaign:
+			bytes -= callBytes / 2 // its watch counts the stack
+		case c.method.IsLongLived():
 			bytes += callBytes // for its further goroutines
 		}
 		if !c.hold.Grow(bytes) {
 			if c.hold.Quota == c.s.Calls { // responses that are not read may hold it
 				c.s.Leaving.Hurry()
 			}
-			c.refusal, c = service.QuotaFull(c.hold.Quota), nil
+			c.refusal, c = refusal(c.hold.Quota), nil
 		}
 	}
 	f.mu.Lock()
@@ -62,10 +69,27 @@ func (f *frameConn) closeStream(id uint32) {
 	case c == nil:
 		f.uncounted.Add(-1)
 		signal(f.uncountedEnded)
-	case c.anonymous != nil:
-		c.anonymous.claim.Close()
 	default:
-		c.hold.Close()
+		c.closeHold()
+	}
+}
+
+// uncount frees the memory that an open stream has of a quota or budget. From now on only
+// uncountedStreamsMax bounds it. It is for streams of callers without a token, who must not be able
+// to keep others out by not reading.
+func (f *frameConn) uncount(c *callState) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.streams[c.stream] == c {
+		c.closeHold()
+		f.streams[c.stream] = nil
+		f.uncounted.Add(1)
+	}
+}
+
+func (c *callState) closeHold() {
+	if c.hold.Close(); c.anonymous != nil {
+		c.anonymous.claim.Close()
 	}
 }
 
@@ -88,11 +112,23 @@ type anonymousStream struct {
 	claim admission.Claim
 }
 
-// Evict implements admission.Holder.
+// Evict implements admission.Holder. A login gets the time to end by itself, since clientv3 gives
+// up its watches if that is refused or reset.
 func (a *anonymousStream) Evict(_, _ bool) {
-	go func() {
-		if c := a.call; !c.refuse(service.BudgetFull(c.s.Anonymous)) {
+	c := a.call
+	end := func() {
+		c.conn.mu.Lock()
+		_, open := c.conn.streams[c.stream]
+		c.conn.mu.Unlock()
+		if open && !c.refuse(service.BudgetFull(c.s.Anonymous)) {
 			c.conn.resetStream(c.stream)
+		}
+	}
+	go func() {
+		if c.conn.uncount(c); c.method == service.MethodAuthenticate {
+			time.AfterFunc(refusedLinger, end)
+		} else {
+			end()
 		}
 	}()
 }

@@ -129,6 +129,7 @@ func (c *callState) leaving() *admission.Claim {
 // pin reserves bytes of the budget for responses until the call ends. It returns false if they are
 // not granted within Options.RequestTimeout.
 func (c *callState) pin(bytes int64) bool {
+	c.leaveGate()
 	c.pinned = c.leaving().Pin(c, bytes, c.s.RequestTimeout)
 	return c.pinned
 }
@@ -160,6 +161,7 @@ func (c *callState) prepareResponse(message any) (any, error) {
 // when the message has left, so that a slow client holds one message at a time.
 func (s *sender) send(stream grpc.ServerStream, message any) error {
 	c := s.call
+	c.leaveGate()
 	size := c.measure(message)
 	c.conn.mu.Lock()
 	if isSmall(message, size) && s.unsent < unclaimedBytesMax {
@@ -201,31 +203,60 @@ func isSmall(message any, size int) bool {
 	return size <= admission.SmallBytesMax && !inParts
 }
 
+// keysBytes estimates the memory of the keys that a response refers to.
+func keysBytes(message any) int64 {
+	switch r := message.(type) {
+	case *parts.Response:
+		return int64(r.Keys * PageKeyBytes)
+	case *etcd.Page:
+		keys, _ := r.Retains()
+		return int64(keys * PageKeyBytes)
+	case *etcdpb.LeaseLeasesResponse:
+		return int64(len(r.Leases) * PageKeyBytes / 2)
+	case *kvpb.RangeResponse:
+		return int64(len(r.Items) * service.KeyBytes)
+	case *kvpb.ListLeasesResponse:
+		return int64(service.LeasesBytes(r))
+	}
+	return 0
+}
+
+// readWithinMemory runs a unary handler. If that was a read whose keys the call's quota can't
+// spare, it drops them, waits for the budget for responses, and reads again.
+func (c *callState) readWithinMemory(handle func() (any, error)) (any, error) {
+	r, err := handle()
+	if err != nil || c.pinned || !IsRead(c.method, r) {
+		return r, err
+	}
+	bytes := keysBytes(r)
+	if c.hold.CoverIfSpare(bytes) {
+		return r, nil
+	}
+	if inParts, ok := r.(*parts.Response); ok {
+		bytes = PartsBytes(inParts)
+	} else {
+		bytes += int64(encodedSize(r, protobuf.MarshalOptions{}))
+	}
+	if !c.pin(bytes) {
+		return nil, c.s.failOrContext(c, service.BudgetFull(c.s.Leaving))
+	}
+	return handle()
+}
+
 // holdResponse counts the keys of a response against the call's quota, since it may have to wait
 // for the budget. It returns an error if they don't fit and the call can be refused.
 func (c *callState) holdResponse(message any) error {
-	var bytes int
-	switch r := message.(type) {
-	case *parts.Response:
-		bytes = r.Keys * PageKeyBytes
-	case *etcd.Page:
-		keys, _ := r.Retains()
-		bytes = keys * PageKeyBytes
-	case *etcdpb.LeaseLeasesResponse:
-		bytes = len(r.Leases) * PageKeyBytes / 2
-	case *kvpb.RangeResponse:
-		bytes = len(r.Items) * service.KeyBytes
-	case *kvpb.ListLeasesResponse:
-		bytes = service.LeasesBytes(r)
-	}
-	if c.pinned || c.method == service.MethodWatches || c.hold.Cover(int64(bytes)) {
+	if c.pinned || c.method == service.MethodWatches {
 		return nil
 	}
-	if c.returnsReads() && !IsRead(c.method, message) { // it has taken effect
-		c.hold.Add(int64(bytes))
-		return nil
+	switch bytes := keysBytes(message); {
+	case c.hold.Cover(bytes):
+	case c.returnsReads() && !IsRead(c.method, message): // it has taken effect
+		c.hold.Add(bytes)
+	default:
+		return c.s.fail(c, service.QuotaFull(c.hold.Quota))
 	}
-	return c.s.fail(c, service.QuotaFull(c.hold.Quota))
+	return nil
 }
 
 // measure returns the size of a message's encoding. For a response of etcd's API it also adds the

@@ -64,7 +64,7 @@ func (x *exchange) readBody(c *service.Call) bool {
 	}
 	x.markReceived()
 	c.Command.Value = c.Body
-	return x.check(c.Reserve(len(c.Body)))
+	return x.check(c.Reserve(len(c.Body))) && x.enterGate()
 }
 
 // hasUnreadBody reports whether the client may still be sending the request.

@@ -95,9 +95,8 @@ func (x *exchange) finish() {
 	if x.download != nil {
 		x.download.Close()
 	}
-	if x.hold.Close(); x.hasEntered {
-		x.s.Gate.Leave()
-	}
+	x.hold.Close()
+	x.leaveGate()
 	m := x.s.Metrics
 	m.Inflight[service.OverHTTP].Dec()
 	took := time.Since(x.start)

@@ -11,6 +11,7 @@ import (
 // claim returns the response's claim, which it creates at the first call.
 func (x *exchange) claim() *admission.Transfer {
 	if x.download == nil {
+		x.leaveGate()
 		x.download = admission.NewDownload(x.s.Leaving, x.w, x.r)
 	}
 	return x.download

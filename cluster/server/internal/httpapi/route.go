@@ -89,11 +89,24 @@ func (x *exchange) enter() bool {
 	if bytes > admission.SmallBytesMax && !x.hold.Grow(bytes) {
 		return x.check(service.QuotaFull(x.hold.Quota))
 	}
-	if !x.Method.IsGated() {
+	return x.hasUnreadBody() || x.enterGate() // a body is read first, since its client may be slow
+}
+
+// enterGate waits for the request's turn, if it needs one. It returns false if it has responded.
+func (x *exchange) enterGate() bool {
+	if !x.Method.IsGated() || x.hasEntered {
 		return true
 	}
 	x.hasEntered = x.check(x.s.Enter(x.r.Context()))
 	return x.hasEntered
+}
+
+// leaveGate ends the request's turn, if it has one. That must precede any wait for its client.
+func (x *exchange) leaveGate() {
+	if x.hasEntered {
+		x.hasEntered = false
+		x.s.Gate.Leave()
+	}
 }
 
 // dispatch makes the checks that apply to all requests, and calls the handler.

@@ -70,8 +70,12 @@ func (l *List) readPart() *Failure {
 	if f != nil {
 		return f
 	}
-	if !l.pinned && !l.hold.Cover(int64(len(result.Items)*KeyBytes)) {
-		return QuotaFull(l.hold.Quota)
+	if bytes := int64(len(result.Items) * KeyBytes); !l.pinned && !l.hold.CoverIfSpare(bytes) {
+		// Drop the keys, and read them again when there is memory for them and for a page.
+		if l.pinned = l.pin(bytes + ListPageBytes); !l.pinned {
+			return BudgetFull(l.s.Leaving)
+		}
+		return l.readPart()
 	}
 	if first {
 		l.revision, l.count = result.Revision, result.Count
@@ -105,7 +109,7 @@ func (l *List) firstPartKeys() int {
 	if l.limited {
 		wanted = min(wanted, uint64(l.remaining.Limit))
 	}
-	if wanted > ListedKeysMax || !l.pin(l.s.LookupBytes(int(wanted))) {
+	if wanted > ListedKeysMax || l.pinned || !l.pin(l.s.LookupBytes(int(wanted))) {
 		return ListPartKeys
 	}
 	l.pinned = true

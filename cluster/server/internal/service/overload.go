@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -39,6 +40,11 @@ func (s *Service) InitHold(h *admission.Hold, m Method) {
 
 // QuotaFull refuses a call that does not fit into a quota.
 func QuotaFull(q *admission.Quota) *Failure { return FailOverloaded.WithDetail(quotaDetail(q)) }
+
+// WatchersFull is QuotaFull for a watch.
+func WatchersFull(q *admission.Quota) *Failure {
+	return Failures[outcome.ReasonWatchersFull].WithDetail(quotaDetail(q))
+}
 
 func quotaDetail(q *admission.Quota) string {
 	return fmt.Sprintf("%s hold their limit of %d bytes (a part of memory-limit)", q.Holders, q.Limit)

@@ -137,7 +137,7 @@ func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller,
 	}
 	w := &Watch{s: s, caller: caller, key: r.Key, rangeEnd: r.End, from: r.From}
 	if s.InitHold(&w.hold, MethodWatch); !w.hold.Grow(watchBytes + watchKeyCopies*int64(len(r.Key)+len(r.End))) {
-		return nil, nil, Failures[outcome.ReasonWatchersFull].WithDetail(quotaDetail(w.hold.Quota))
+		return nil, nil, WatchersFull(w.hold.Quota)
 	}
 	w.ctx, w.cancel = context.WithCancelCause(ctx)
 	if r.From > 0 {

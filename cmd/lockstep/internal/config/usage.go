@@ -142,8 +142,8 @@ var settingDocs = map[string]Doc{
 	"server.request-timeout": {
 		"longest time that a request may take; a write that is not finished by then has an unknown outcome", ""},
 	"server.pending-max": {
-		"most requests in progress, by default at most 64 for each MiB of memory-limit; further ones are " +
-			"refused as overload", ""},
+		"most requests in progress; further ones are refused as overload; 0 means 64 for each MiB of " +
+			"memory-limit, at most 65,536", ""},
 	"server.writes": {
 		"whether a follower forwards a write to the leader or redirects the client; auto forwards gRPC and " +
 			"redirects HTTP",
@@ -163,9 +163,9 @@ var settingDocs = map[string]Doc{
 		"YAML file"},
 	"server.stop-timeout": {"longest time that a graceful stop may take", ""},
 	"server.connections-max": {
-		"most client connections on each of the HTTP, gRPC and etcd ports, by default at most one for each " +
-			"MiB of memory-limit, or fewer if the limit on open files is low; a further connection replaces an " +
-			"unused one, or is closed at once", ""},
+		"most client connections on each of the HTTP, gRPC and etcd ports, or fewer if the limit on open " +
+			"files is low; a further connection replaces an unused one, or is closed at once; 0 means one for " +
+			"each MiB of memory-limit, at most 8,192", ""},
 	"server.streams-max": {
 		"most concurrent calls and streams on one gRPC connection; etcd's port allows 16 times as many", ""},
 	"server.watchers-max": {
