@@ -164,7 +164,8 @@ func TestUnreadDenialsHoldNoQuota(t *testing.T) {
 	})
 	c := own.dialRaw(t, plain)
 	get := message(&kvpb.GetRequest{Key: []byte("k")})
-	for stream, err := uint32(1), error(nil); err == nil; stream += 2 { // until the node stops reading
+	// This ends when the node stops reading.
+	for stream, err := uint32(1), error(nil); err == nil; stream += 2 {
 		c.SetWriteDeadline(time.Now().Add(200 * time.Millisecond))
 		c.call(stream, "/lockstep.kv.v1.KV/Get")
 		err = c.WriteData(stream, true, get)
@@ -196,7 +197,9 @@ func TestUnreadResponsesOfTheGatewayAreCounted(t *testing.T) {
 			StreamID: uint32(2*i + 1), BlockFragment: block.Bytes(), EndHeaders: true, EndStream: true,
 		}))
 	}
-	held := func() [2]int64 { return [2]int64{etcd.Anonymous.Usage().Bytes / kib, etcd.Calls.Usage().Bytes / kib} }
+	held := func() [2]int64 {
+		return [2]int64{etcd.Anonymous.Usage().Bytes / kib, etcd.Calls.Usage().Bytes / kib}
+	}
 	eventually(t, "each counts", func() bool { return held() == [2]int64{32, 32} })
 	time.Sleep(50 * time.Millisecond)
 	require.Equal(t, [2]int64{32, 32}, held())
@@ -226,4 +229,18 @@ func TestReadsWaitWhileTheirQuotaIsShort(t *testing.T) {
 	_, text := post(t, "GET", "http://"+own.http+"/keys?prefix=k", nil)
 	require.Equal(t, keys, strings.Count(text, `"key"`))
 	own.requireNothingHeld()
+}
+
+// More logins at once than their budget holds succeed, or are refused in a way that clients repeat.
+func TestABurstOfLoginsIsNotReset(t *testing.T) {
+	_, etcd := startWithEtcd(t, func(o *Options) { o.Access, o.MemoryLimit = newAccessList(t), 256<<20 })
+	auth, ctx := etcdpb.NewAuthClient(etcd.dial()), background(t)
+	var clients sync.WaitGroup
+	for range 1500 {
+		clients.Go(func() {
+			_, err := auth.Authenticate(ctx, &etcdpb.AuthenticateRequest{Name: "any", Password: readerToken})
+			assert.Contains(t, []codes.Code{codes.OK, codes.Unavailable}, status.Code(err), "%v", err)
+		})
+	}
+	clients.Wait()
 }

@@ -195,7 +195,7 @@ type ServerConfig struct {
 
 	// The remaining fields limit what clients may use. Further limits are derived from them and
 	// from the sizes of keys and values; see server.Options.
-	ConnectionsMax int `koanf:"connections-max"` // for each listener for clients; 0: see WithinMemory
+	ConnectionsMax int `koanf:"connections-max"` // for each listener for clients
 	StreamsMax     int `koanf:"streams-max"`     // concurrent calls on a gRPC connection
 	WatchersMax    int `koanf:"watchers-max"`    // concurrent watches on this node
 	// EtcdTxnOperationsMax is etcd's --max-txn-ops: the most compares of a transaction on etcd's

@@ -234,7 +234,7 @@ func (c *callState) takeMessage(bytes int) {
 // Evict implements admission.Holder by refusing the call: with a timeout if its client has stopped
 // sending (stalled), and otherwise as overloaded.
 func (c *callState) Evict(stalled, _ bool) {
-	f := service.BudgetFull(c.s.Arriving)
+	f := service.BudgetFull(c.messageLimits().Budget)
 	if stalled {
 		detail := fmt.Sprintf("no byte of the message has come for %v (server.body-timeout)", c.s.BodyTimeout)
 		f = service.FailDeadline.WithDetail(detail)

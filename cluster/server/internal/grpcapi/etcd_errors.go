@@ -1,6 +1,8 @@
 package grpcapi
 
 import (
+	"strings"
+
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
@@ -12,6 +14,11 @@ import (
 func (c *callState) translateError(err error) error {
 	if err == nil || c.transport != service.OverEtcd {
 		return err
+	}
+	// A login that was evicted is worth another attempt, unlike one that is too long; see rateError.
+	if c.method == service.MethodAuthenticate && status.Code(err) == codes.ResourceExhausted &&
+		strings.Contains(err.Error(), c.s.Anonymous.Holders) {
+		return status.Error(codes.Unavailable, "etcdserver: too many logins at a time")
 	}
 	if err = etcd.Error(err); err == rpctypes.ErrGRPCInvalidAuthToken && credentialsOf(c).Token == "" {
 		return rpctypes.ErrGRPCUserEmpty // this error makes etcd's clients log in

@@ -112,23 +112,30 @@ type anonymousStream struct {
 	claim admission.Claim
 }
 
-// Evict implements admission.Holder. A login gets the time to end by itself, since clientv3 gives
-// up its watches if that is refused or reset.
+// answeredBytes is the memory of a stream whose small response waits to be written.
+const answeredBytes = 4 << 10
+
+// Evict implements admission.Holder. A call that is being answered gets some time to end by itself
+// if its quota can spare that, since clientv3 gives up its watches if a login is reset.
 func (a *anonymousStream) Evict(_, _ bool) {
 	c := a.call
-	end := func() {
+	reset := func() {
 		c.conn.mu.Lock()
 		_, open := c.conn.streams[c.stream]
-		c.conn.mu.Unlock()
-		if open && !c.refuse(service.BudgetFull(c.s.Anonymous)) {
+		if c.conn.mu.Unlock(); open {
 			c.conn.resetStream(c.stream)
+			c.conn.uncount(c)
 		}
 	}
 	go func() {
-		if c.conn.uncount(c); c.method == service.MethodAuthenticate {
-			time.AfterFunc(refusedLinger, end)
-		} else {
-			end()
+		switch {
+		case c.refuse(service.BudgetFull(c.s.Anonymous)):
+			c.conn.uncount(c)
+		case !c.hold.Quota.IsHalfUsed():
+			c.hold.Add(answeredBytes)
+			time.AfterFunc(refusedLinger, reset)
+		default:
+			reset()
 		}
 	}()
 }
