@@ -15,7 +15,7 @@ func (c *callState) translateError(err error) error {
 	if err == nil || c.transport != service.OverEtcd {
 		return err
 	}
-	// A login that was evicted is worth another attempt, unlike one that is too long; see rateError.
+	// An evicted login is worth another attempt, unlike one that is too long; see rateError.
 	if c.method == service.MethodAuthenticate && status.Code(err) == codes.ResourceExhausted &&
 		strings.Contains(err.Error(), c.s.Anonymous.Holders) {
 		return status.Error(codes.Unavailable, "etcdserver: too many logins at a time")
