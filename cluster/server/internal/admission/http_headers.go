@@ -1,6 +1,7 @@
 package admission
 
 import (
+	"bytes"
 	"net"
 	"net/http"
 	"os"
@@ -15,7 +16,9 @@ import (
 const (
 	// headerMemoryFactor is the most memory that a byte of headers takes.
 	headerMemoryFactor = 20
-	// uncountedHeaderBytesMax is how much of unfinished headers a connection may have for free.
+	// A connection may have that many bytes of unfinished headers for free, or one read with
+	// that many lines.
+	uncountedLinesMax       = 64
 	uncountedHeaderBytesMax = 512
 	evictionPollInterval    = 5 * time.Millisecond
 )
@@ -34,27 +37,27 @@ func TrackHeaders(conn net.Conn, state http.ConnState) {
 	}
 }
 
-// Read counts unfinished headers. Those that arrive in one read, as most do, take no lock.
+// Read counts unfinished headers, before net/http gets them. Those that arrive in one read and have
+// few lines, as most do, take no lock.
 func (c *Connection) Read(b []byte) (int, error) {
 	if !c.inHeaders.Load() {
 		return c.Conn.Read(b)
 	}
-	if bytes := c.headerBytes.Load(); bytes > uncountedHeaderBytesMax {
-		more := bytes*headerMemoryFactor - c.headersCounted.Load()
-		for ok := c.headers.Progress(0, more, false); ; ok = c.headers.Progress(0, 0, false) {
-			if !ok {
-				return 0, os.ErrDeadlineExceeded
-			}
-			if c.headersHold.Grow(more) {
-				break
-			}
-			time.Sleep(evictionPollInterval)
-		}
-		c.headersCounted.Add(more)
-	}
 	n, err := c.Conn.Read(b)
-	c.headerBytes.Add(int64(n))
-	return n, err
+	total := c.headerBytes.Add(int64(n))
+	if !c.inHeaders.Load() || n == 0 || total <= uncountedHeaderBytesMax ||
+		total == int64(n) && bytes.Count(b[:n], []byte{'\n'}) <= uncountedLinesMax {
+		return n, err
+	}
+	more := total*headerMemoryFactor - c.headersCounted.Load()
+	for ok := c.headers.Progress(0, more, false); ok; ok = c.headers.Progress(0, 0, false) {
+		if c.headersHold.Grow(more) {
+			c.headersCounted.Add(more)
+			return n, err
+		}
+		time.Sleep(evictionPollInterval)
+	}
+	return 0, os.ErrDeadlineExceeded
 }
 
 // forgetHello runs before a write. A write that precedes the first request is TLS's handshake, so
