@@ -115,16 +115,16 @@ type anonymousStream struct {
 // answeredBytes is the memory of a stream whose small response waits to be written.
 const answeredBytes = 4 << 10
 
-// Evict implements admission.Holder. A call that is being answered gets some time to end by itself
+// Evict implements admission.Holder. A call that is being answered gets the usual time to be read
 // if its quota can spare that, since clientv3 gives up its watches if a login is reset.
 func (a *anonymousStream) Evict(_, _ bool) {
-	c := a.call
-	reset := func() {
-		c.conn.mu.Lock()
-		_, open := c.conn.streams[c.stream]
-		if c.conn.mu.Unlock(); open {
-			c.conn.resetStream(c.stream)
-			c.conn.uncount(c)
+	c, f, id := a.call, a.call.conn, a.call.stream
+	reset := func() { // its timer must not keep the call in memory
+		f.mu.Lock()
+		open := f.streams[id]
+		if f.mu.Unlock(); open != nil {
+			f.resetStream(id)
+			f.uncount(open)
 		}
 	}
 	go func() {
@@ -133,7 +133,7 @@ func (a *anonymousStream) Evict(_, _ bool) {
 			c.conn.uncount(c)
 		case !c.hold.Quota.IsHalfUsed():
 			c.hold.Add(answeredBytes)
-			time.AfterFunc(refusedLinger, reset)
+			time.AfterFunc(c.s.BodyTimeout, reset)
 		default:
 			reset()
 		}
