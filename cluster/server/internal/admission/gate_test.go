@@ -34,6 +34,8 @@ func TestAClosedGateRefusesAfterASecondAndOpensInOrder(t *testing.T) {
 		g.SetClosed(false)
 		require.Equal(t, [2]int{0, 2}, [2]int{<-admitted, <-admitted})
 		time.Sleep(3 * adjustInterval)
+		g.mu.Lock()
+		defer g.mu.Unlock()
 		require.False(t, g.adjusting, "an idle gate has no goroutine")
 	})
 }
