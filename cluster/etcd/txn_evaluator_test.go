@@ -121,7 +121,7 @@ func TestAnEvaluationReservesMemoryOnce(t *testing.T) {
 		n.apply(kv.Command{Kind: kv.Put, Key: fmt.Append(nil, "k", i)})
 	}
 	for limit, want := range map[int]int{10: 0, keys / 2: 1, keys: 1} {
-		n.reservations = 0
+		n.reservations, n.keys = 0, 0
 		e := txnEvaluator{service: &service{node: n}, ctx: t.Context(), before: keys, after: keys}
 		_, err := e.evaluateTxn(&kv.Txn{
 			Then: slices.Repeat([]kv.Op{
@@ -130,8 +130,8 @@ func TestAnEvaluationReservesMemoryOnce(t *testing.T) {
 		}, nil)
 		require.NoError(t, err)
 		require.Equal(t, want, n.reservations, "three ranges of %d keys", limit)
+		require.Equal(t, want*3*limit, n.keys, "a small store needs no large reservation")
 	}
-	require.Equal(t, 3*keys, n.keys, "a small store needs no large reservation")
 }
 
 // manyKeys returns the evaluation of a store with keys from k000000 on.
