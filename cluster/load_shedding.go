@@ -3,7 +3,7 @@ package cluster
 import "slices"
 
 // A leader that its clients saturate has the same long delays as one that lacks CPU time, but its
-// successor would be as slow. Only an experiment tells them apart. So before a loaded leader
+// successor would be as slow. Only an experiment distinguishes them. So before a loaded leader
 // reports that it is slow, it sheds its load for the end of an interval: the driver admits no calls
 // but keep-alives. If it is slow even so, and through another interval, it reports that and may
 // hand over.
