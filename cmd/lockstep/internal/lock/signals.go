@@ -131,13 +131,15 @@ func (s *signalState) aroundFork(fork func() error) error {
 
 const (
 	// keeperDelayMax is how long the keeper (this process, which holds the lock) waits for its own
-	// copy of a signal that its parent has reported. It is short, because the kernel delivers a
-	// signal to the whole process group before the parent reports it.
+	// copy of a signal that its parent has reported. It is short, because it delays every signal
+	// that was sent to the parent alone.
 	keeperDelayMax = 100 * time.Millisecond
 	// wrapperDelayMax is how long this process waits, after it has received a signal, for the
-	// wrapper (its parent, `lockstep lock`) to report the same signal. It is longer than
-	// keeperDelayMax, because the wrapper must be scheduled first.
+	// wrapper (its parent, `lockstep lock`) to report the same signal, or a second copy of it. It
+	// is longer than keeperDelayMax, because the wrapper must be scheduled first.
 	wrapperDelayMax = time.Second
+	// matcherTick is the unit in which signalMatcher counts these delays.
+	matcherTick = 5 * time.Millisecond
 )
 
 // signalMatcher distinguishes signals to the process group, which the user's command has received
@@ -149,12 +151,18 @@ const (
 // A signal that arrives at only the wrapper or only the keeper was sent to that process. The
 // sender's identity does not help: Go does not report it, and kill(2) looks the same in both cases.
 //
-// timeout(1) signals its child and then its group, so the wrapper may report two copies. A copy at
-// the wrapper within keeperDelayMax of a signal to the group therefore counts as the same signal.
+// timeout(1) signals its child and then its group, so the wrapper may report two copies. One more
+// copy at the wrapper within wrapperDelayMax of a signal to the group counts as the same signal.
+//
+// The matcher counts ticks instead of reading a clock. On a busy machine the sender and both
+// receivers wait for a CPU. So does each tick, which lengthens the delays accordingly.
 type signalMatcher struct {
+	now       time.Duration // the sum of all ticks
 	unmatched []unmatchedSignal
-	lastGroup syscall.Signal // the last signal sent to the whole process group
-	lastAt    time.Time
+	// lastGroup is the last signal that was sent to the process group, and 0 once the wrapper's
+	// second copy of it has been dropped. That copy is expected until lastDue.
+	lastGroup syscall.Signal
+	lastDue   time.Duration
 }
 
 // unmatchedSignal is a signal that has so far arrived at this process or at its parent, but not at
@@ -162,17 +170,20 @@ type signalMatcher struct {
 // group.
 type unmatchedSignal struct {
 	receivedSignal
-	due time.Time
+	due time.Duration
 }
+
+// waiting reports whether the matcher needs ticks.
+func (m *signalMatcher) waiting() bool { return len(m.unmatched) > 0 || m.now < m.lastDue }
 
 // add records a signal that has arrived at this process or at its parent. It returns true if the
 // other of the two has received the same signal, which means that it was sent to the whole process
 // group.
-func (m *signalMatcher) add(a receivedSignal, now time.Time) (toGroup bool) {
+func (m *signalMatcher) add(a receivedSignal) (toGroup bool) {
 	other := receivedSignal{a.signal, !a.atWrapper}
 	if i := slices.IndexFunc(m.unmatched, func(u unmatchedSignal) bool { return u.receivedSignal == other }); i >= 0 {
 		m.unmatched = slices.Delete(m.unmatched, i, i+1)
-		m.lastGroup, m.lastAt = a.signal, now
+		m.lastGroup, m.lastDue = a.signal, m.now+wrapperDelayMax
 		return true
 	}
 	delay := wrapperDelayMax
@@ -180,22 +191,24 @@ func (m *signalMatcher) add(a receivedSignal, now time.Time) (toGroup bool) {
 		delay = keeperDelayMax
 	}
 	if len(m.unmatched) < signalsMax {
-		m.unmatched = append(m.unmatched, unmatchedSignal{a, now.Add(delay)})
+		m.unmatched = append(m.unmatched, unmatchedSignal{a, m.now + delay})
 	}
 	return false
 }
 
-// expire removes the unmatched signals whose deadline has passed. Each arrived at only this process
-// or only its parent, so it was not sent to the process group, and expire returns it for forwarding
-// to the user's command. The exception is the parent's extra copy of a signal that was just sent to
-// the group: timeout(1) signals both its child and the group.
-func (m *signalMatcher) expire(now time.Time) (toProcess []syscall.Signal) {
+// tick advances the time by matcherTick, and removes the unmatched signals whose deadline has
+// passed. Each arrived at only this process or only its parent, so it was not sent to the process
+// group, and tick returns it for forwarding to the user's command. The exception is the parent's
+// second copy of a signal to the group.
+func (m *signalMatcher) tick() (toProcess []syscall.Signal) {
+	m.now += matcherTick
 	m.unmatched = slices.DeleteFunc(m.unmatched, func(u unmatchedSignal) bool {
-		if now.Before(u.due) {
+		if m.now < u.due {
 			return false
 		}
-		arrived := u.due.Add(-keeperDelayMax)
-		if !u.atWrapper || u.signal != m.lastGroup || arrived.Sub(m.lastAt) > keeperDelayMax {
+		if arrived := u.due - keeperDelayMax; u.atWrapper && u.signal == m.lastGroup && arrived < m.lastDue {
+			m.lastGroup = 0
+		} else {
 			toProcess = append(toProcess, u.signal)
 		}
 		return true

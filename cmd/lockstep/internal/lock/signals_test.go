@@ -1,15 +1,16 @@
 package lock
 
 import (
+	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 )
 
 func TestOnlySignalsThatMissedTheCommandAreForwarded(t *testing.T) {
-	// Each character takes 10 ms. At w and k a SIGTERM arrives at the wrapper and the keeper.
+	// Each character takes 25 ms. At w and k a SIGTERM arrives at the wrapper and the keeper.
+	second := strings.Repeat(".", 40)
 	for _, c := range []struct {
 		name, arrivals string
 		forwarded      int
@@ -22,19 +23,22 @@ func TestOnlySignalsThatMissedTheCommandAreForwarded(t *testing.T) {
 		{"timeout, keeper first", "kww", 0},
 		{"timeout, keeper second", "wkw", 0},
 		{"timeout, keeper last", "wwk", 0},
-		{"to the group, later to the wrapper", "wk...........w", 1},
-		{"to the wrapper, later to the group", "w...........wk", 1},
+		{"timeout, the wrapper waits for a CPU", "wk..........w", 0},
+		{"timeout, then to the wrapper", "wkww", 1},
+		{"to the group, later to the wrapper", "wk" + second + "w", 1},
+		{"to the wrapper, later to the group", "w....wk", 1},
 	} {
 		var m signalMatcher
-		now, forwarded := time.Unix(0, 0), 0
-		for _, at := range c.arrivals {
+		forwarded := 0
+		for _, at := range c.arrivals + second + second {
 			if at != '.' {
-				m.add(receivedSignal{syscall.SIGTERM, at == 'w'}, now)
+				m.add(receivedSignal{syscall.SIGTERM, at == 'w'})
 			}
-			now = now.Add(10 * time.Millisecond)
-			forwarded += len(m.expire(now))
+			for i := 0; i < 5 && m.waiting(); i++ {
+				forwarded += len(m.tick())
+			}
 		}
-		forwarded += len(m.expire(now.Add(wrapperDelayMax)))
 		require.Equal(t, c.forwarded, forwarded, c.name)
+		require.False(t, m.waiting(), c.name)
 	}
 }

@@ -11,8 +11,7 @@ import (
 )
 
 const (
-	// pollInterval is how often the supervisor wakes up while it terminates processes, or waits to
-	// learn whether a signal was sent to the whole process group.
+	// pollInterval is how often the supervisor wakes up while it terminates processes.
 	pollInterval = 25 * time.Millisecond
 	// settleTime is the delay between the exit of the user's command and the SIGTERM to its
 	// remaining processes. The delay lets a signal that has killed the command reach this process
@@ -52,9 +51,13 @@ type supervisor struct {
 // command that exits on its own. The context `holding` is canceled when the lock is lost.
 func (v *supervisor) run(holding context.Context) {
 	gone, childless, arrivals := holding.Done(), v.child.childless, v.signals.received
+	var tick <-chan time.Time
 	for {
+		if tick == nil && v.matcher.waiting() {
+			tick = time.After(matcherTick)
+		}
 		var poll <-chan time.Time
-		if !v.killAt.IsZero() || len(v.matcher.unmatched) > 0 {
+		if !v.killAt.IsZero() {
 			poll = time.After(pollInterval)
 		} else if !adoptsOrphans {
 			// Record the descendants while their parents are alive and the ancestry is visible.
@@ -86,10 +89,12 @@ func (v *supervisor) run(holding context.Context) {
 				v.scheduleTermination(0, v.Grace)
 			}
 		case <-poll:
-		}
-		if len(arrivals) == 0 {
-			for _, s := range v.matcher.expire(time.Now()) {
-				v.forward(s, false)
+		case <-tick:
+			tick = nil
+			if len(arrivals) == 0 {
+				for _, s := range v.matcher.tick() {
+					v.forward(s, false)
+				}
 			}
 		}
 		if v.killAt.IsZero() {
@@ -124,7 +129,7 @@ func (v *supervisor) handleSignal(a receivedSignal) {
 	}
 	if a.signal == syscall.SIGKILL {
 		v.scheduleTermination(0, 0)
-	} else if v.matcher.add(a, time.Now()) {
+	} else if v.matcher.add(a) {
 		v.forward(a.signal, true)
 	}
 }
