@@ -1,0 +1,94 @@
+// Command mutate measures how many mechanically generated bugs the core simulator finds. Run it in
+// the module's root: `make sim-mutants`. docs/evaluation.md has the method and the results.
+//
+// It draws a random sample of all mutations, and compiles them into one binary in which a variable
+// activates any one (a mutant schema). Runs without an active mutant record which seeds make each
+// mutant decisive, and only those are repeated with it. Go's libraries for mutation testing build a
+// binary for each mutant and run all of its tests, which would take a hundred times as long.
+//
+// Arguments are the IDs of mutants to measure instead of a sample. The same command resumes an
+// interrupted measurement, unless the code has changed.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"runtime"
+	"slices"
+	"syscall"
+
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/sim/fleet"
+)
+
+const reportsDir = "reports/sim-mutants"
+
+// options holds the command's flags.
+type options struct {
+	number, size, seeds, workers int
+	tests                        bool
+}
+
+func main() {
+	run := serveRuns
+	if os.Getenv(fleet.WorkerVariable) == "" {
+		run = runExperiment
+	}
+	if err := run(); err != nil {
+		fmt.Fprintln(os.Stderr, "mutate:", err)
+		os.Exit(1)
+	}
+}
+
+func runExperiment() error {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	e := &experiment{line: progress.NewLine(os.Stderr)}
+	defer e.line.Clear()
+	flag.IntVar(&e.number, "sample", 1, "which sample to draw; each number gives other mutants and seeds")
+	flag.IntVar(&e.size, "size", 200, "how many mutants to draw")
+	flag.IntVar(&e.seeds, "seeds", 4000, "how many seeds to choose from")
+	flag.IntVar(&e.workers, "workers", runtime.NumCPU(), "processes that run at once")
+	flag.BoolVar(&e.tests, "tests", true, "run the short tests of each survivor's package")
+	if flag.Parse(); min(e.number, e.size, e.seeds, e.workers) < 1 {
+		return errors.New("the flags' numbers are at least 1; see -help")
+	}
+	all, err := generate(mutatedPackages)
+	if err != nil {
+		return err
+	}
+	e.sample = draw(all, e.number, e.size)
+	if ids := flag.Args(); len(ids) > 0 {
+		e.sample = slices.DeleteFunc(slices.Clone(all), func(m *mutation) bool { return !slices.Contains(ids, m.ID) })
+		if len(e.sample) != len(ids) {
+			return fmt.Errorf("only %d of the %d arguments are IDs of mutants; flags come first", len(e.sample), len(ids))
+		}
+	}
+	harmless, err := readLabels(labelsFile)
+	if err != nil {
+		return err
+	}
+	if e.temp, err = os.MkdirTemp("", "lockstep-mutants-"); err != nil {
+		return err
+	}
+	defer os.RemoveAll(e.temp)
+	if err := errors.Join(os.MkdirAll(reportsDir, 0o755), e.build(ctx)); err != nil {
+		return err
+	}
+	defer e.journal.file.Close()
+	results, err := e.measure(ctx)
+	if ctx.Err() != nil {
+		return errors.New("interrupted; the same command resumes")
+	} else if err != nil {
+		return err
+	}
+	e.line.Clear()
+	printReport(os.Stdout, results, harmless, len(all))
+	name := fmt.Sprintf("%s/sample-%d.jsonl", reportsDir, e.number)
+	fmt.Println("see", name, "for each mutant")
+	return writeResults(name, results)
+}

@@ -1,0 +1,112 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"math"
+	"os"
+	"path"
+	"strings"
+	"text/tabwriter"
+)
+
+// labelsFile has a line for each mutant that the simulator missed: its ID, the word harmless or
+// harmful, and the reason, separated by tabs.
+const labelsFile = "sim/testdata/mutants/labels.tsv"
+
+// readLabels returns for each labelled mutant whether it is harmless.
+func readLabels(name string) (map[string]bool, error) {
+	text, err := os.ReadFile(name)
+	harmless := map[string]bool{}
+	for line := range strings.Lines(string(text)) {
+		fields := strings.Split(strings.TrimSpace(line), "\t")
+		if strings.HasPrefix(line, "#") {
+			continue
+		} else if len(fields) != 3 || fields[1] != "harmless" && fields[1] != "harmful" {
+			return nil, fmt.Errorf("%s: %q is not an ID, harmless or harmful, and a reason", name, line)
+		}
+		harmless[fields[0]] = fields[1] == "harmless"
+	}
+	return harmless, err
+}
+
+// tally counts mutants by what has found them.
+type tally struct{ simulator, tests, nothing int }
+
+func (t *tally) add(r *result) {
+	switch {
+	case r.Check != "":
+		t.simulator++
+	case r.Test != "":
+		t.tests++
+	default:
+		t.nothing++
+	}
+}
+
+func (t tally) total() int { return t.simulator + t.tests + t.nothing }
+
+// share formats a proportion with its 95% confidence interval, by Wilson's score method.
+func share(count, of int) string {
+	if of == 0 {
+		return "none"
+	}
+	const z = 1.96
+	k, n := float64(count), float64(of)
+	center, radius := (k+z*z/2)/(n+z*z), z*math.Sqrt(k*(n-k)/n+z*z/4)/(n+z*z)
+	return fmt.Sprintf("%d = %.0f%% (%.0f to %.0f)", count, 100*k/n, 100*max(0, center-radius), 100*(center+radius))
+}
+
+// printReport prints the shares of all mutants, and of the harmful ones by package and by kind. A
+// mutant is harmful unless the simulator has missed it and it is labelled harmless.
+func printReport(out io.Writer, results []result, harmless map[string]bool, population int) {
+	rows, unlabelled := map[string]tally{}, 0
+	for i := range results {
+		r, groups := &results[i], []string{"all"}
+		isHarmless, labelled := harmless[r.ID]
+		if r.Check != "" || !isHarmless {
+			groups = append(groups, "harmful", "  "+path.Dir(r.File), "  "+r.Kind)
+		}
+		if r.Check == "" && !labelled {
+			unlabelled++
+		}
+		for _, group := range groups {
+			t := rows[group]
+			t.add(r)
+			rows[group] = t
+		}
+	}
+	all, harmful := rows["all"], rows["harmful"]
+	fmt.Fprintf(out, "the simulator finds %d of %d mutants, of which %d are harmful (model-labelled)\n\n",
+		all.simulator, all.total(), harmful.total())
+	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(w, "mutants\tcount\tthe simulator\tonly unit tests\tnothing")
+	names := []string{"all", "harmful"}
+	for _, part := range append(mutatedPackages, kindOperand, kindBoundary, kindCall, kindAssignment) {
+		names = append(names, "  "+part)
+	}
+	for _, name := range names {
+		t, n := rows[name], rows[name].total()
+		fmt.Fprintf(w, "%s\t%d\t%s\t%s\t%s\n", name, n, share(t.simulator, n), share(t.tests, n), share(t.nothing, n))
+	}
+	w.Flush()
+	fmt.Fprintf(out, "\ndrawn from %d mutants; in parentheses the 95%% confidence intervals\n", population)
+	if unlabelled > 0 {
+		fmt.Fprintf(out, "%d survivors have no line in %s, and count as harmful\n", unlabelled, labelsFile)
+	}
+}
+
+// writeResults writes a JSON object for each mutant, one on each line.
+func writeResults(name string, results []result) error {
+	var text bytes.Buffer
+	e := json.NewEncoder(&text)
+	e.SetEscapeHTML(false)
+	for _, r := range results {
+		if err := e.Encode(r); err != nil {
+			return err
+		}
+	}
+	return os.WriteFile(name, text.Bytes(), 0o644)
+}
