@@ -86,7 +86,8 @@ func (s *availabilityChecker) isApplyingBacklog(w *World, healthy []*process) bo
 // membership that one of them uses, and each active fault leaves the members connected and fast,
 // except for a node that is isolated or a follower that is slow.
 func (w *World) healthyQuorum() []*process {
-	if w.now < w.network.disturbedUntil || slices.ContainsFunc(w.processes, (*process).isOverloaded) {
+	excused, ok := w.excusedVictims(nil)
+	if !ok || slices.ContainsFunc(w.processes, (*process).isOverloaded) {
 		return nil
 	}
 	if l := w.leader(); l != nil && l.snapshotCorruptions > 1 && l.corruption != nil &&
@@ -95,25 +96,10 @@ func (w *World) healthyQuorum() []*process {
 		// snapshot cannot catch up meanwhile.
 		return nil
 	}
-	var isolated [plan.NodesMax + plan.SparesMax + 1]bool
-	for i := range w.faults.undo {
-		switch w.plan.Faults[i].Do {
-		case plan.Drift, plan.Rolling, plan.Cancel, plan.BreakForward, plan.Late, plan.Garble:
-		case plan.Isolate:
-			isolated[w.faults.victims[i]] = true
-		case plan.Starve, plan.Narrow, plan.DiskSlow, plan.DiskPause:
-			// A slow leader slows all others. Any other slow node must not.
-			if w.process(w.faults.victims[i]).role.State == cluster.Leader {
-				return nil
-			}
-			isolated[w.faults.victims[i]] = true
-		default: // onStallCheck covers hanging disks
-			return nil
-		}
-	}
 	isHealthy := func(m *cluster.Member) bool {
 		p := w.process(m.ID)
-		return p.up && p.shutdown == nil && p.paused == 0 && !isolated[p.number] && p.isMember(m) && p.lostWrite == nil
+		return p.up && p.shutdown == nil && p.paused == 0 && excused&(1<<p.number) == 0 && p.isMember(m) &&
+			p.lostWrite == nil
 	}
 	healthy := make([]*process, 0, len(w.budget.latest.Members)+1)
 	for i := range w.budget.latest.Members {
@@ -202,22 +188,14 @@ func (w *World) acceptsWrites() bool {
 		w.checks.committed[l.node.Marks().Commit].id.term == l.role.Term
 }
 
-// isHealthyExcept reports whether p's hanging disk is the only fault, apart from clock drift, and
-// the cluster can do without p.
+// isHealthyExcept reports whether p's hanging disk is the only fault that excuses a node, and the
+// cluster can do without p.
 func (w *World) isHealthyExcept(p *process) bool {
-	if w.now < w.network.disturbedUntil {
+	excused, ok := w.excusedVictims(func(i int) bool {
+		return w.plan.Faults[i].Do == plan.DiskHang && w.faults.victims[i] == p.number
+	})
+	if !ok || excused != 0 {
 		return false
-	}
-	for i := range w.faults.undo {
-		switch w.plan.Faults[i].Do {
-		case plan.Drift, plan.Cancel, plan.BreakForward, plan.Late, plan.Garble:
-		case plan.DiskHang:
-			if w.faults.victims[i] != p.number {
-				return false
-			}
-		default:
-			return false
-		}
 	}
 	for i := range w.budget.latest.Members {
 		m := &w.budget.latest.Members[i]

@@ -24,7 +24,7 @@ func (c *slowNodeChecker) checkFullLeader(p *process, s *slowState, status *clus
 	}
 	since := w.plan.Faults[slices.IndexFunc(w.plan.Faults, func(f plan.Fault) bool { return f.Do == plan.DiskLow })].At
 	if slices.ContainsFunc(w.plan.Faults, func(f plan.Fault) bool {
-		return f.Do != plan.Cancel && f.Do != plan.BreakForward && (f.Do != plan.DiskLow || f.At != since)
+		return effectOf(f.Do).reach > ownRequests && (f.Do != plan.DiskLow || f.At != since)
 	}) {
 		return
 	}

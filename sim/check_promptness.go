@@ -36,9 +36,7 @@ type promptnessChecker struct {
 	// forbidsElections is set if the plan's timings leave no reason for an election.
 	forbidsElections bool
 
-	faults    int    // the active faults that disturb the cluster
-	disturbed int64  // when the effects of the last disturbance ended
-	polled    uint64 // the commit index at the leader's previous tick
+	polled uint64 // the commit index at the leader's previous tick
 
 	calm         bool
 	since        int64
@@ -119,34 +117,10 @@ func (c *promptnessChecker) init(w *World) {
 	c.forbidsElections = c.heartbeat+2*(c.round+c.stepMax+late) < w.electionTimeout()-2*int64(p.Node.Tick)
 }
 
-// disturbs reports whether a kind of fault ends a calm. The others affect only the requests that
-// they hit, cause delays that are allowed for, or are an operator's graceful actions.
-func disturbs(kind plan.Kind) bool {
-	switch kind {
-	case plan.Cancel, plan.BreakForward, plan.Late, plan.ClientDies, plan.Stop, plan.Rolling, plan.Upgrade,
-		plan.Downgrade, plan.Garble:
-		return false
-	}
-	return !kind.IsUser()
-}
-
-// noteFault records that a fault begins or ends. active is the change in the number of active
-// faults.
-func (c *promptnessChecker) noteFault(f *plan.Fault, active int) {
-	if !disturbs(f.Do) {
-		return
-	}
-	c.faults += active
-	lingers := int64(f.Latency)
-	if f.Do == plan.Suspend || f.Do == plan.Freeze {
-		lingers = retransmitMax
-	}
-	c.disturb(lingers)
-}
-
 // disturb ends the calm. lingers is for how long the cause may still have direct effects.
 func (c *promptnessChecker) disturb(lingers int64) {
-	c.calm, c.disturbed = false, max(c.disturbed, c.w.now+lingers)
+	d := &c.w.disturbed
+	c.calm, d.latencyUntil = false, max(d.latencyUntil, c.w.now+lingers)
 }
 
 // allow extends the bounds of all that waits between now and until by a delay.
@@ -186,7 +160,7 @@ func (c *promptnessChecker) poll(l *process) {
 	w, committed := c.w, c.polled
 	c.polled = w.checks.commitIndex()
 	settle := 2*(w.electionTimeout()+c.round) + int64(w.checks.bounds.config.ReadRetryTicks)*int64(w.plan.Node.Tick)
-	if c.faults > 0 || w.now < max(c.disturbed, w.network.disturbedUntil)+settle || !w.acceptsWrites() {
+	if d := &w.disturbed; d.active > 0 || w.now < max(d.latencyUntil, d.progressUntil)+settle || !w.acceptsWrites() {
 		return
 	}
 	c.serving = c.serving[:0]

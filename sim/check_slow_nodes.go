@@ -74,12 +74,6 @@ const (
 	loadEntries = 30
 )
 
-// slowCauses holds what the nodes must report for each kind of fault that makes a node slow.
-var slowCauses = map[plan.Kind]cluster.SlowCause{
-	plan.DiskSlow: cluster.SlowDisk, plan.DiskPause: cluster.SlowDisk, plan.Starve: cluster.SlowCPU,
-	plan.Slow: cluster.SlowLink, plan.Retransmit: cluster.SlowLink,
-}
-
 func (c *slowNodeChecker) init(w *World) {
 	p, n := w.plan, &w.plan.Network
 	c.w, c.nodes = w, make([]slowState, p.Nodes+p.Spares)
@@ -88,11 +82,8 @@ func (c *slowNodeChecker) init(w *World) {
 		p.Cost == plan.Cost{Write: p.Cost.Write} && p.Nodes%2 == 1 &&
 		!slices.ContainsFunc(p.Operations, func(o plan.Operation) bool { return o.Do == plan.Remove })
 	for i := range p.Faults {
-		switch f := &p.Faults[i]; f.Do {
-		case plan.Cancel, plan.BreakForward, plan.Stop, plan.Crash:
-		default:
-			c.exact = c.exact && slowCauses[f.Do] != 0
-		}
+		e := effectOf(p.Faults[i].Do)
+		c.exact = c.exact && (e.reach == ownRequests || e.keepsSpeeds || e.slowness != 0)
 	}
 }
 
@@ -183,7 +174,7 @@ func (c *slowNodeChecker) observeFaults() {
 	w := c.w
 	var active [plan.NodesMax]*plan.Fault
 	for i := range w.plan.Faults {
-		if f := &w.plan.Faults[i]; w.faults.undo[i] != nil && slowCauses[f.Do] != 0 {
+		if f := &w.plan.Faults[i]; w.faults.undo[i] != nil && effectOf(f.Do).slowness != 0 {
 			c.exact = c.exact && active[w.faults.victims[i]-1] == nil // two have no single cause
 			active[w.faults.victims[i]-1] = f
 		}
@@ -241,7 +232,7 @@ func (c *slowNodeChecker) checkNames(p *process, named []cluster.SlowNode) {
 					p.number, q.number, named[at])
 			}
 		case !c.isSettled(namingNanos) || !c.hasAllReports():
-		case at < 0 || named[at].Cause != slowCauses[s.fault.Do]:
+		case at < 0 || named[at].Cause != effectOf(s.fault.Do).slowness:
 			w.fail("slowness", "n%d has had the fault %s for %v, and n%d lists %v as slow",
 				q.number, s.fault.Do, plan.Duration(w.now-c.changedAt), p.number, named)
 		default:
@@ -262,7 +253,7 @@ func (c *slowNodeChecker) mustAvoidSlowNodes(s *slowState) bool {
 	}) {
 		return false
 	}
-	return c.hasAllReports() || slowCauses[s.fault.Do] == cluster.SlowDisk
+	return c.hasAllReports() || effectOf(s.fault.Do).slowness == cluster.SlowDisk
 }
 
 // checkLeader verifies that a slow node does not lead for long. A process that pauses may hand over
@@ -295,7 +286,7 @@ func (c *slowNodeChecker) checkPause(p *process, left int64) {
 func (c *slowNodeChecker) checkLatency(p *process, responses []replica.Response) {
 	w, l := c.w, c.w.leader()
 	f := c.nodes[p.number-1].fault
-	if l == nil || c.isSlow(l) || f != nil && slowCauses[f.Do] != cluster.SlowDisk ||
+	if l == nil || c.isSlow(l) || f != nil && effectOf(f.Do).slowness != cluster.SlowDisk ||
 		!slices.ContainsFunc(w.processes, c.isSlow) {
 		return
 	}
@@ -326,8 +317,8 @@ func (c *slowNodeChecker) checkLatency(p *process, responses []replica.Response)
 // wander. An election that returns leadership to the old leader undoes its hand-over, and the nodes
 // can't know whether it is slow by itself or saturated. So each such election allows one more.
 func (c *slowNodeChecker) checkHandOver(p *process, s *slowState, h *cluster.HandOver) {
-	w, calm := c.w, &c.w.promptness
-	if calm.faults == 0 && w.now-max(calm.disturbed, calm.delayedUntil) > healthIntervals*w.electionTimeout() {
+	w, d := c.w, &c.w.disturbed
+	if d.active == 0 && w.now-max(d.latencyUntil, w.promptness.delayedUntil) > healthIntervals*w.electionTimeout() {
 		w.fail("slowness", "n%d hands over as a slow leader, though nothing has delayed the cluster", p.number)
 	}
 	if !c.exact {

@@ -119,10 +119,10 @@ func (f *faultInjector) begin(i int, p *process) {
 		f.makePermanent(i, fault, p)
 	}
 	if undo == nil {
-		f.w.promptness.noteFault(fault, 0)
+		f.w.noteFault(fault, 0)
 		return
 	}
-	f.w.promptness.noteFault(fault, 1)
+	f.w.noteFault(fault, 1)
 	f.undo[i] = undo
 	if f.permanent[i] != nil {
 		return
@@ -159,7 +159,7 @@ func (f *faultInjector) heal(i int) {
 	if undo := f.undo[i]; undo != nil {
 		delete(f.undo, i)
 		undo()
-		f.w.promptness.noteFault(&f.w.plan.Faults[i], -1)
+		f.w.noteFault(&f.w.plan.Faults[i], -1)
 		f.w.emit(trace.Event{
 			Kind: trace.Heal, Node: f.victims[i], What: string(f.w.plan.Faults[i].Do), Numbers: numbers{uint64(i)},
 		})

@@ -72,6 +72,7 @@ type World struct {
 	finalChecks    finalChecks
 	observer       probeObserver
 	efficiency     efficiencyChecker
+	disturbed      disturbances
 	promptness     promptnessChecker
 	protocol       protocolChecker
 	availability   availabilityChecker

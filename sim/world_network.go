@@ -34,13 +34,8 @@ type network struct {
 	garbleRandom      *plan.Stream // of the latest Garble fault; nil if there was none
 	cancelPPM         int          // the share of requests whose callers give up early
 	breakForwardPPM   int          // the share of replies to forwarded requests that are lost
-	// disturbedUntil is when the last message arrives that is replayed, that a Slow fault has
-	// delayed, or that a leader sent over a narrow link. Until then the fault still has an effect:
-	// such messages hold up later ones, and those of a former leader keep its followers from
-	// campaigning.
-	disturbedUntil int64
-	sent           uint64 // the number of messages so far
-	free           []*packet
+	sent              uint64       // the number of messages so far
+	free              []*packet
 }
 
 // lossRule is an active fault that drops messages of one type, or of all types.
@@ -178,7 +173,7 @@ func (n *network) arrival(from, to uint64, bytes int) int64 {
 		n.lastArrival[from][to] = at
 	}
 	if n.slow[from]+n.slow[to] > 0 {
-		n.disturbedUntil = max(n.disturbedUntil, at)
+		n.w.disturbed.progressUntil = max(n.w.disturbed.progressUntil, at)
 	}
 	return at
 }
@@ -211,7 +206,7 @@ func (n *network) send(from *process, m *raftpb.Message) {
 	late, hit := random.Between(0, replayMax), random.Hit(n.replayPPM)
 	if hit {
 		k.copies++
-		n.disturbedUntil = max(n.disturbedUntil, n.w.now+late)
+		n.w.disturbed.progressUntil = max(n.w.disturbed.progressUntil, n.w.now+late)
 		n.w.after(late, onPacketArrival, k.to, 0, k)
 	}
 }
@@ -305,7 +300,7 @@ func (n *network) dispatch(k *packet) {
 	}
 	at := n.arrival(k.from, k.to, len(k.bytes))
 	if len(n.outbound[k.from]) > 0 && (k.kind == raftpb.MsgHeartbeat || k.kind == raftpb.MsgApp) {
-		n.disturbedUntil = max(n.disturbedUntil, at)
+		n.w.disturbed.progressUntil = max(n.w.disturbed.progressUntil, at)
 	}
 	n.w.at(at, onPacketArrival, k.to, 0, k)
 }

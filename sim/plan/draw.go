@@ -64,6 +64,12 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 	return d.p, d.p.Validate()
 }
 
+// strategy is empty except in the builds of `make sim-mutants`, which sets it with the linker to
+// compare ways of drawing faults. With "swarm" a plan has no scripted scenarios and no triggered
+// faults in its general mix. With "uniform", all kinds of faults and operations are also equally
+// likely in every plan.
+var strategy string
+
 // generator builds a plan from a random stream.
 type generator struct {
 	*Stream
@@ -168,6 +174,9 @@ func swarmBag[T any](d *generator, all []weight[T]) []T {
 	var bag []T
 	for _, w := range all {
 		times := w.times * pick(d, 0, 0, 1, 1, 1, 4)
+		if strategy == "uniform" {
+			times = min(w.times, 1)
+		}
 		for range times {
 			bag = append(bag, w.of)
 		}
@@ -294,7 +303,7 @@ func (d *generator) addMemberOperation(at Duration, do Action, node int) {
 // drawFaults draws the faults: in five of nine plans scripted scenarios that all test one area,
 // such as snapshots, and otherwise a random mix.
 func (d *generator) drawFaults() {
-	if d.focused = d.Below(9) < 5; d.focused {
+	if d.focused = d.Below(9) < 5 && strategy == ""; d.focused {
 		d.drawFocusedPlan()
 		return
 	}
@@ -307,17 +316,21 @@ func (d *generator) drawFaults() {
 	for range elections/4 + d.Below(elections) {
 		f := Fault{At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: bag[d.Below(len(bag))]}
 		d.drawFaultFields(&f)
-		if f.Node != Rising && d.Below(6) == 0 {
+		if f.Node != Rising && d.Below(6) == 0 && strategy == "" {
 			d.addTrigger(&f)
 		}
 		d.p.Faults = append(d.p.Faults, f)
 	}
-	d.drawLeaderCuts()
-	d.drawScenarios()
+	if strategy == "" {
+		d.drawLeaderCuts()
+		d.drawScenarios()
+	}
 	d.drawClockDrift()
 	d.drawDiskLosses()
 	d.drawLostWrites()
-	d.drawEnding()
+	if strategy == "" {
+		d.drawEnding()
+	}
 	d.drawResourceFaults()
 	d.drawRecoveryErrors()
 }

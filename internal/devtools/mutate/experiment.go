@@ -9,14 +9,8 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/lockstepdb/lockstep/internal/devtools/mutate/mutant"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
-	"github.com/lockstepdb/lockstep/sim/fleet"
-	"github.com/lockstepdb/lockstep/sim/plan"
 )
-
-// seedsPerSample separates the seeds of the samples from each other, and from those that tests use.
-const seedsPerSample = 1_000_000_000_000
 
 // experiment measures one sample of mutants.
 type experiment struct {
@@ -43,44 +37,44 @@ func (e *experiment) build(ctx context.Context) (err error) {
 		return err
 	}
 	e.worker = filepath.Join(e.temp, "worker")
-	err = runGo(ctx, "build", "-buildvcs=false", "-trimpath", "-overlay", e.overlay, "-o", e.worker, ownPackage)
-	if err != nil {
+	args := []string{"build", "-buildvcs=false", "-trimpath", "-overlay", e.overlay, "-o", e.worker}
+	switch e.strategy {
+	case "chaos":
+		args = append(args, "./cmd/lockstep")
+	case "swarm", "uniform":
+		args = append(args, "-ldflags", "-X "+module+"/sim/plan.strategy="+e.strategy, ownPackage)
+	default:
+		args = append(args, ownPackage)
+	}
+	if err := runGo(ctx, args...); err != nil {
 		return err
 	}
 	binary, err := os.ReadFile(e.worker)
 	if err != nil {
 		return err
 	}
-	e.journal, err = openJournal(filepath.Join(reportsDir, "journal-"+hash(string(binary), e.seeds)+".jsonl"))
+	key := hash(string(binary), e.number, e.seeds, e.strategy)
+	e.journal, err = openJournal(filepath.Join(reportsDir, "journal-"+key+".jsonl"))
 	return err
 }
 
-// measure runs the healthy seeds, then each mutant's seeds, and then the tests of the survivors.
+// measure searches for each mutant, and then runs the tests of the survivors.
 func (e *experiment) measure(ctx context.Context) ([]result, error) {
-	runs := make([]healthyRun, e.seeds)
-	pool := e.newPool(e.workers, mutant.Record)
-	err := e.forEach(ctx, "seeds without a mutant", len(runs), func(ctx context.Context, i int) (err error) {
-		task := fleet.Task{Seed: uint64(e.number*seedsPerSample + i), Profile: plan.Profiles[0]}
-		runs[i], err = once(e.journal, fmt.Sprint("seed ", task.Seed), func() (healthyRun, error) {
-			return e.runHealthy(ctx, pool, task)
-		})
-		return err
-	})
-	if pool.Close(); err != nil {
-		return nil, err
-	}
-	for _, r := range runs {
-		if r.Failure != nil {
-			e.line.Clear()
-			fmt.Fprintf(os.Stderr, "seed %d fails without a mutant, and is left out: %s\n", r.Task.Seed, r.Failure.Kind)
+	workers, searchFor := 1, e.runChaos // chaos needs the whole machine
+	if e.strategy != "chaos" {
+		runs, err := e.runAllHealthy(ctx)
+		if err != nil {
+			return nil, err
+		}
+		workers, searchFor = e.workers, func(ctx context.Context, number int) (search, error) {
+			return e.searchFor(ctx, number, runs)
 		}
 	}
-
 	results := make([]result, len(e.sample))
-	err = e.forEach(ctx, "mutants in the simulator", len(results), func(ctx context.Context, i int) (err error) {
+	err := e.forEach(ctx, "mutants", workers, 0, len(results), func(ctx context.Context, i int) (err error) {
 		results[i].mutation = e.sample[i]
 		results[i].search, err = once(e.journal, "search "+e.sample[i].ID, func() (search, error) {
-			return e.searchFor(ctx, i+1, runs)
+			return searchFor(ctx, i+1)
 		})
 		return err
 	})
@@ -92,7 +86,7 @@ func (e *experiment) measure(ctx context.Context) ([]result, error) {
 	for _, dir := range mutatedPackages {
 		runTests[dir] = e.testRunner(ctx, dir)
 	}
-	return results, e.forEach(ctx, "mutants in unit tests", len(results), func(_ context.Context, i int) (err error) {
+	return results, e.forEach(ctx, "unit tests", e.workers, 0, len(results), func(_ context.Context, i int) (err error) {
 		if r := &results[i]; r.Check == "" {
 			r.Test, err = once(e.journal, "tests "+r.ID, func() (string, error) {
 				return runTests[path.Dir(r.File)](i + 1)
@@ -102,18 +96,21 @@ func (e *experiment) measure(ctx context.Context) ([]result, error) {
 	})
 }
 
-// forEach calls work for the numbers below count, on all workers. It stops at the first error.
-func (e *experiment) forEach(ctx context.Context, what string, count int, work func(context.Context, int) error) error {
+// forEach calls work for the numbers from first to below end, on that many workers. It stops at the
+// first error.
+func (e *experiment) forEach(ctx context.Context, what string, workers, first, end int,
+	work func(context.Context, int) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var next atomic.Int64
 	var busy sync.WaitGroup
 	var showing sync.Mutex
-	for range e.workers {
+	take := func() int { return first + int(next.Add(1)) - 1 }
+	for range workers {
 		busy.Go(func() {
-			for i := int(next.Add(1)) - 1; i < count && ctx.Err() == nil; i = int(next.Add(1)) - 1 {
+			for i := take(); i < end && ctx.Err() == nil; i = take() {
 				showing.Lock()
-				e.line.Show(what, fmt.Sprintf("%s %d of %d %s", progress.Bar(float64(i), float64(count)), i, count, what))
+				e.line.Show(what, fmt.Sprintf("%s %s: %d of %d", progress.Bar(float64(i), float64(end)), what, i, end))
 				showing.Unlock()
 				if err := work(ctx, i); err != nil {
 					cancel(err)

@@ -20,7 +20,7 @@ var mutatedPackages = []string{
 
 // The kinds of mutations.
 const (
-	kindOperand    = "operand"    // an operand of && is true; one of ||, or a whole condition, is false
+	kindOperand    = "operand"    // an operand of && is true; one of ||, or a lone one, is false
 	kindBoundary   = "boundary"   // < and <= are exchanged, or > and >=
 	kindCall       = "call"       // a call whose results are not used is dropped
 	kindAssignment = "assignment" // an assignment to existing variables is dropped

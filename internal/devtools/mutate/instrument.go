@@ -13,7 +13,8 @@ import (
 )
 
 const (
-	ownPackage = "github.com/lockstepdb/lockstep/internal/devtools/mutate"
+	module     = "github.com/lockstepdb/lockstep"
+	ownPackage = module + "/internal/devtools/mutate"
 	// runtimeName is the name under which instrumented files import package mutant.
 	runtimeName = "mutant__"
 )

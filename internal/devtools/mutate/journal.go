@@ -50,7 +50,8 @@ func once[T any](j *journal, step string, run func() (T, error)) (result T, err 
 	text, done := j.steps[step]
 	j.mu.Unlock()
 	if done {
-		return result, json.Unmarshal(text, &result)
+		err = json.Unmarshal(text, &result)
+		return result, err
 	}
 	if result, err = run(); err != nil {
 		return result, err

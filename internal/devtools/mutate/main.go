@@ -19,6 +19,7 @@ import (
 	"os/signal"
 	"runtime"
 	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
@@ -27,10 +28,14 @@ import (
 
 const reportsDir = "reports/sim-mutants"
 
+// strategies are the ways to search. The first is that of `lockstep sim`.
+var strategies = []string{"scenarios", "swarm", "uniform", "guided", "chaos"}
+
 // options holds the command's flags.
 type options struct {
 	number, size, seeds, workers int
 	tests                        bool
+	strategy                     string
 }
 
 func main() {
@@ -54,7 +59,10 @@ func runExperiment() error {
 	flag.IntVar(&e.seeds, "seeds", 4000, "how many seeds to choose from")
 	flag.IntVar(&e.workers, "workers", runtime.NumCPU(), "processes that run at once")
 	flag.BoolVar(&e.tests, "tests", true, "run the short tests of each survivor's package")
-	if flag.Parse(); min(e.number, e.size, e.seeds, e.workers) < 1 {
+	flag.StringVar(&e.strategy, "strategy", strategies[0], "how to search: "+strings.Join(strategies, ", "))
+	if flag.Parse(); !slices.Contains(strategies, e.strategy) {
+		return fmt.Errorf("-strategy is one of %s", strings.Join(strategies, ", "))
+	} else if min(e.number, e.size, e.seeds, e.workers) < 1 {
 		return errors.New("the flags' numbers are at least 1; see -help")
 	}
 	all, err := generate(mutatedPackages)
@@ -88,7 +96,7 @@ func runExperiment() error {
 	}
 	e.line.Clear()
 	printReport(os.Stdout, results, harmless, len(all))
-	name := fmt.Sprintf("%s/sample-%d.jsonl", reportsDir, e.number)
+	name := fmt.Sprintf("%s/sample-%d-%s.jsonl", reportsDir, e.number, e.strategy)
 	fmt.Println("see", name, "for each mutant")
 	return writeResults(name, results)
 }

@@ -8,6 +8,7 @@ import (
 	"math"
 	"os"
 	"path"
+	"slices"
 	"strings"
 	"text/tabwriter"
 )
@@ -92,6 +93,11 @@ func printReport(out io.Writer, results []result, harmless map[string]bool, popu
 		fmt.Fprintf(w, "%s\t%d\t%s\t%s\t%s\n", name, n, share(t.simulator, n), share(t.tests, n), share(t.nothing, n))
 	}
 	w.Flush()
+	fmt.Fprint(out, "\nfound by a search that runs every seed, within a CPU time of")
+	for _, seconds := range []float64{1, 10, 100, 300} {
+		isMissed := func(r result) bool { return r.Check == "" || r.Seconds > seconds }
+		fmt.Fprintf(out, "  %g s: %d", seconds, len(slices.DeleteFunc(slices.Clone(results), isMissed)))
+	}
 	fmt.Fprintf(out, "\ndrawn from %d mutants; in parentheses the 95%% confidence intervals\n", population)
 	if unlabelled > 0 {
 		fmt.Fprintf(out, "%d survivors have no line in %s, and count as harmful\n", unlabelled, labelsFile)

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
 	"slices"
@@ -11,16 +12,19 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/devtools/mutate/mutant"
 	"github.com/lockstepdb/lockstep/sim/fleet"
+	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 const (
 	// mutantCPUMax is the CPU time in which the simulator must find a mutant.
 	mutantCPUMax = 10 * time.Second
-	// workerCPUMax ends a mutant's endless loop, however busy the machine is. It leaves the last run
-	// 5 s, and a healthy one takes 0.1 s.
+	// workerCPUMax ends a mutant's endless loop, however busy the machine is. It leaves the last
+	// run 5 s, and a healthy one takes 0.1 s.
 	workerCPUMax = mutantCPUMax + 5*time.Second
 	// runTimeMax is the real time after which a run counts as deadlocked.
 	runTimeMax = 5 * time.Minute
+	// seedsPerSample separates the seeds of the samples from each other and from those of tests.
+	seedsPerSample = 1_000_000_000_000
 	// probePrefix begins the names of the probes by which a worker reports decisive mutants.
 	probePrefix = "mutant "
 )
@@ -67,11 +71,48 @@ type healthyRun struct {
 	TraceHash uint64
 	Failure   *fleet.Failure
 	Decisive  []int // the numbers of the mutants that may change this run
+	Features  []string
+}
+
+// runAllHealthy runs the sample's seeds without a mutant.
+func (e *experiment) runAllHealthy(ctx context.Context) ([]healthyRun, error) {
+	runs, pool := make([]healthyRun, e.seeds), e.newPool(e.workers, mutant.Record)
+	defer pool.Close()
+	step := len(runs)
+	if e.strategy == "guided" {
+		step = guidedRound
+	}
+	for first := 0; first < len(runs); first += step {
+		novel, end := novelRuns(runs[:first]), min(first+step, len(runs))
+		err := e.forEach(ctx, "healthy seeds", e.workers, first, end, func(ctx context.Context, i int) (err error) {
+			task := fleet.Task{Seed: uint64(e.number*seedsPerSample + i), Profile: plan.Profiles[0]}
+			if len(novel) > 0 && i%2 == 1 {
+				task = vary(novel, task.Seed)
+			}
+			runs[i], err = once(e.journal, fmt.Sprint("run ", i), func() (healthyRun, error) {
+				return e.runHealthy(ctx, pool, task)
+			})
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	for _, r := range runs {
+		if r.Failure != nil {
+			e.line.Clear()
+			fmt.Fprintf(os.Stderr, "seed %d fails without a mutant, and is left out: %s\n", r.Task.Seed, r.Failure.Kind)
+		}
+	}
+	return runs, nil
 }
 
 func (e *experiment) runHealthy(ctx context.Context, pool *fleet.Pool, task fleet.Task) (healthyRun, error) {
 	r, err := pool.RunSeed(ctx, task)
 	h := healthyRun{Task: task, CPU: r.CPU, TraceHash: r.TraceHash, Failure: r.Failure}
+	if e.strategy == "guided" {
+		h.Features = featuresOf(&r)
+	}
 	for i := range e.sample {
 		if r.Probes[probePrefix+strconv.Itoa(i+1)] > 0 {
 			h.Decisive = append(h.Decisive, i+1)

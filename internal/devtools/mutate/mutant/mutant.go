@@ -13,8 +13,9 @@ import (
 	"strconv"
 )
 
-// Variable holds the number of the active mutant, or Record.
-const Variable = "LOCKSTEP_MUTANT"
+// Variable holds the number of the active mutant, or Record. It lacks the prefix LOCKSTEP_, which a
+// node would take for a setting.
+const Variable = "ACTIVE_MUTANT"
 
 // Record is the value of Variable with which no mutant is active, and Decisive has results.
 const Record = -1

@@ -1,0 +1,35 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/devtools/mutate/mutant"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+)
+
+// chaosTime is how long real nodes with a mutant run under faults.
+const chaosTime = 30 * time.Second
+
+// runChaos runs `lockstep chaos` once, with a mutant in all nodes. The reports are kept, since a
+// run of real processes can't be repeated.
+func (e *experiment) runChaos(ctx context.Context, number int) (search, error) {
+	c := exec.CommandContext(ctx, e.worker, "chaos", "--for", chaosTime.String(), "--seed", strconv.Itoa(number),
+		"--out", filepath.Join(reportsDir, "chaos", e.sample[number-1].ID))
+	c.Env = append(c.Environ(), mutant.Variable+"="+strconv.Itoa(number))
+	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // so that it stops its nodes
+	if err := c.Run(); c.ProcessState == nil || ctx.Err() != nil {
+		return search{}, err
+	}
+	s := search{Ran: 1, Seed: uint64(number)}
+	s.Seconds = (c.ProcessState.UserTime() + c.ProcessState.SystemTime()).Round(time.Millisecond).Seconds()
+	if code := exit.Code(c.ProcessState.ExitCode()); code != exit.OK && code != exit.Undecided {
+		s.Check = fmt.Sprint("exit code ", int(code))
+	}
+	return s, nil
+}
