@@ -222,6 +222,12 @@ func (u *userClients) failUnfinished() {
 		} else if c == u.final {
 			advice = "Options.FinishWithin sets that time"
 		}
+		for _, t := range u.tasks {
+			if other := t.stack.Place(); t.process == c.process && t != c.process.main && other != "" {
+				advice = "another of its goroutines waits" + other + ", so look for a deadlock; " + advice
+				break
+			}
+		}
 		u.fail("unfinished", "%s still runs%s, %v after the faults ended; %s",
 			c.Name, place, u.test.FinishWithin, advice)
 	}

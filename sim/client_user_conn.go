@@ -90,6 +90,13 @@ func (c *userConn) Invoke(ctx context.Context, method string, request, reply any
 	c.preempt()
 	answered := func() bool { return finished && c.client.cut == 0 }
 	c.u.block(func() bool { return answered() || ctx.Err() != nil })
+	switch {
+	case k.command.Kind == kv.OpenSession: // succeeds even if all calls of the user fail
+	case !answered() || a == nil:
+		c.recordOutcome(policy.LostAnswer())
+	default:
+		c.recordOutcome(a.Answer)
+	}
 	if answered() && a != nil && a.Reason == policy.ReasonUnreachable {
 		return errUserUnreachable
 	}
@@ -174,6 +181,9 @@ func userError(a policy.Answer, oldest uint64, message string) error {
 // userPageBytes is the size of a page of a range, as on a node with default options.
 const userPageBytes = 1 << 20
 
+// userTxnKeysShown is how many keys of a transaction the trace shows.
+const userTxnKeysShown = 4
+
 // userRPC converts a request of the native API. response converts the answer if that is Done. k is
 // nil if the request is not simulated.
 func userRPC(ctx context.Context, request proto.Message, done func(*policy.Decision, *answer)) (
@@ -198,8 +208,8 @@ func userRPC(ctx context.Context, request proto.Message, done func(*policy.Decis
 		subject = fmt.Sprintf("%.40s", c.Key)
 	case *kvpb.TxnRequest:
 		response = func(a *answer) proto.Message { return kvconvert.TxnResultResponse(&a.result, a.txn) }
-		if len(c.Txn.Then) > 0 {
-			subject = fmt.Sprintf("%.40s", c.Txn.Then[0].Key)
+		for _, op := range c.Txn.Then[:min(len(c.Txn.Then), userTxnKeysShown)] {
+			subject = strings.TrimSpace(fmt.Sprintf("%s %.40s", subject, op.Key))
 		}
 	case *kvpb.CompactRequest:
 		c = kv.Command{Kind: kv.Compact, Revision: q.Revision}

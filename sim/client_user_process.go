@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/internal/lib/simhook"
 	"github.com/lockstepdb/lockstep/sim/internal/usercode"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -42,6 +43,14 @@ func (p *userProcess) record(what string, hash uint64) {
 	c := usercode.Call{At: p.u.w.now, Client: p.client.Name, What: what, Hash: hash}
 	c.Stack.Record()
 	p.u.test.Calls = append(p.u.test.Calls, c)
+}
+
+// recordOutcome records how an attempt of a call has ended, for simtest to count. It leaves out the
+// final check, whose success says nothing about the clients under test.
+func (p *userProcess) recordOutcome(a policy.Answer) {
+	if p.client != p.u.final {
+		p.record("outcome "+a.Outcome.String()+": "+a.Reason.String(), 0)
+	}
 }
 
 func (p *userProcess) Now() int64       { return p.u.now.Load() }

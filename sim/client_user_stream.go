@@ -100,6 +100,7 @@ func (s *userWatch) SendMsg(request any) error {
 func (s *userWatch) answered(a policy.Answer) {
 	if s.operation != 0 {
 		s.conn.u.w.emit(s.conn.client.rpcs.returnEvent(s.operation, a.Outcome, a.Reason))
+		s.conn.recordOutcome(a)
 	}
 	s.operation = 0
 	s.conn.u.wake()

@@ -18,14 +18,16 @@
 //  5. The context of every [Sim.Service] is cancelled, and it must return.
 //
 // A seed fails if a function returns an error, panics or does not return in time, or if an
-// invariant or an assertion on the Sim fails.
+// invariant or an assertion on the Sim fails. The test also fails if no call of a Client or Service
+// succeeds in any seed, nor in a run without faults.
 //
 // # Rules
 //
 // Only one goroutine runs at a time, so the clients and checks may share variables without locks.
 // In return your code must wait, read the time and draw random numbers only through package
 // portable, and must not depend on the order of a map. A goroutine that blocks elsewhere is
-// reported with its line. Some seeds run twice, and the first call that differs is reported.
+// reported with its line. Some seeds run twice, and the first call that differs is reported. The
+// test can't see time.Now or time.Since: unless they change a call, they go unnoticed.
 //
 // # Environment
 //

@@ -30,6 +30,8 @@ type Failure struct {
 	faultsBefore  int
 	nodes         int
 	logged        []string
+	subject       string   // what the message names, such as a key
+	related       []string // the calls and log lines that mention it
 	waited, stack string
 	file          string // the one to open
 	replay, debug string
@@ -38,10 +40,11 @@ type Failure struct {
 // userCheck is the kind of all failures that the user's code causes during a run.
 const userCheck = "user"
 
-// The most faults and log lines that a Failure prints.
+// The most faults, log lines and related lines that a Failure prints.
 const (
-	faultsShown = 8
-	loggedShown = 6
+	faultsShown  = 8
+	loggedShown  = 6
+	relatedShown = 10
 )
 
 func (s *search) newFailure(p *plan.Plan, dir string, cause *fleet.Failure) *Failure {
@@ -82,6 +85,9 @@ func (f *Failure) String() string {
 	}
 	if more := len(f.Faults) - faultsShown; more > 0 {
 		fmt.Fprintf(&b, "  and %d more\n", more)
+	}
+	if len(f.related) > 0 {
+		fmt.Fprintf(&b, "lines with %q:\n  %s\n", f.subject, strings.Join(f.related, "\n  "))
 	}
 	if len(f.logged) > 0 {
 		fmt.Fprintf(&b, "last log lines:\n  %s\n", strings.Join(f.logged, "\n  "))

@@ -193,7 +193,7 @@ func TestMisuseIsReportedWithItsLine(t *testing.T) {
 		require.Nil(t, f.Faults)
 	}
 	stop.Store(true)
-	simtest.Run(t, brief(t), one(idle)) // the simulator still works
+	simtest.Run(t, brief(t), one(read)) // the simulator still works
 }
 
 func TestCodeThatIsNotDeterministicIsReported(t *testing.T) {
@@ -325,7 +325,7 @@ func TestASavedPlanIsReplayedAndBecomesARegressionTest(t *testing.T) {
 
 	regression := simtest.Options{Plan: files[0], Seeds: 3, Dir: t.TempDir()}
 	require.Contains(t, record(t, regression, forgetful), "started twice")
-	require.Contains(t, record(t, regression, one(idle)), "3 seeds from 1 on passed")
+	require.Contains(t, record(t, regression, one(read)), "3 seeds from 1 on passed")
 	require.Contains(t, record(t, regression, func(s *simtest.Sim) { s.Client("bob", idle) }),
 		`for the clients ["alice"]`)
 
@@ -349,7 +349,7 @@ func TestTheEnvironmentChoosesTheSeeds(t *testing.T) {
 	} {
 		t.Setenv("SIMTEST_SEEDS", c[0])
 		t.Setenv("SIMTEST_FOR", c[1])
-		require.Regexp(t, c[2], record(t, brief(t), one(idle)))
+		require.Regexp(t, c[2], record(t, brief(t), one(read)))
 	}
 }
 
@@ -373,6 +373,7 @@ func TestARunLeavesNoGoroutine(t *testing.T) {
 					}()
 				}
 			})
+			_ = read(ctx, c)
 			return c.Sleep(ctx, time.Hour)
 		})
 	})

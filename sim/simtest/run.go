@@ -14,8 +14,8 @@ import (
 )
 
 // Run runs the clients that setup adds under many seeds. It fails the test at the first seed that
-// fails, with the text of a [Failure]. Use one Run in each test or subtest, so that the printed
-// command replays it.
+// fails, with the text of a [Failure], or at the end if no call of a client has succeeded. Use one
+// Run in each test or subtest, so that the printed command replays it.
 func Run(t testing.TB, o Options, setup func(*Sim)) {
 	t.Helper()
 	failedBefore := t.Failed()
@@ -36,14 +36,14 @@ func Run(t testing.TB, o Options, setup func(*Sim)) {
 	case s.replay:
 		t.Logf("the plan passed; see %s", s.dir("replay"))
 	default:
-		t.Logf("%d seeds from %d on passed: %v of simulated time with %d faults",
-			s.passed, s.o.FirstSeed, s.simulated.Round(time.Second), s.faults)
+		t.Logf("%d seeds from %d on passed: %v of simulated time with %d faults\n%v",
+			s.passed, s.o.FirstSeed, s.simulated.Round(time.Second), s.faults, s.calls)
 	}
 }
 
 // Find is Run without a test: it returns the first failure, or nil if all seeds pass. Use it to
-// show that your checks notice a bug. The error is a mistake in the arguments, or says why the
-// failing run can't be saved. Find ignores the environment.
+// show that your checks notice a bug. The error is a mistake in the arguments, or says that no call
+// succeeded or why the failing run can't be saved. Find ignores the environment.
 func Find(o Options, setup func(*Sim)) (*Failure, error) {
 	s, err := newSearch("", o, setup)
 	if err != nil {

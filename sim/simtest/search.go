@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
@@ -34,8 +35,11 @@ type search struct {
 
 	last *usercode.Test // of the latest run
 	err  error          // of a call of setup
+	// lines holds the calls and log lines of the latest run that had a trace.
+	lines []line
 
 	passed, faults int
+	calls          outcomes
 	simulated      time.Duration
 }
 
@@ -110,8 +114,31 @@ func (s *search) run() (*Failure, error) {
 		if f, err := s.try(p); f != nil || err != nil {
 			return f, err
 		}
+		s.calls.add(s.last.Calls)
+	}
+	if s.calls.done == 0 {
+		return s.requireSuccess()
 	}
 	return nil, nil
+}
+
+// requireSuccess returns an error if no call succeeds even without faults. A few seeds don't show
+// that, since their faults may prevent every call.
+func (s *search) requireSuccess() (*Failure, error) {
+	p, err := s.nextPlan()
+	if err != nil {
+		return nil, fmt.Errorf("simtest: %w", err)
+	}
+	p.Seed, p.Faults = 0, nil
+	if f, err := s.try(p); f != nil || err != nil {
+		return f, err
+	}
+	var calm outcomes
+	if calm.add(s.last.Calls); calm.done > 0 {
+		return nil, nil
+	}
+	return nil, fmt.Errorf("simtest: no call of a Client or Service succeeded, so the test shows nothing\n%v\n"+
+		"without faults, %s", s.calls, cmp.Or(calm.first, "no call is sent; log the errors that your calls return"))
 }
 
 // prepare decides how the plans are drawn. If there is a Sim.Client, it runs seed 0, which has no
@@ -165,6 +192,9 @@ func (s *search) simulate(p *plan.Plan, o sim.Options) sim.Result {
 	}
 	s.last = &run.test
 	usercode.Attach(&o, s.last)
+	if o.Trace != nil {
+		s.readTrace(&o)
+	}
 	result := sim.Run(p, o)
 	if s.testFailed() && !run.test.Misused {
 		run.test.Misused = true
@@ -269,6 +299,11 @@ func (s *search) save(p *plan.Plan, dir string) (*Failure, error) {
 	}
 	f := s.newFailure(p, dir, report.Failure)
 	f.file = fleet.LanesName
+	if report.Failure.Kind == userCheck {
+		if err := f.relate(s.lines); err != nil {
+			return nil, notSaved(p, report.Failure, err)
+		}
+	}
 	return f, nil
 }
 
@@ -335,6 +370,9 @@ func isSameCall(a, b *usercode.Call) bool {
 }
 
 func describeCall(calls []usercode.Call, i int) string {
+	for i < len(calls) && strings.HasPrefix(calls[i].What, "outcome ") {
+		i++
+	}
 	if i == len(calls) {
 		return "no further call follows"
 	}

@@ -82,7 +82,9 @@ func mirrored(gap bool) func(*simtest.Sim) {
 
 func TestAControllerWithAWatch(t *testing.T) {
 	o := simtest.Options{Duration: 10 * time.Second, Dir: t.TempDir()}
-	require.Contains(t, mustFail(t, o, mirrored(true)).Message, "is not mirrored")
+	f := mustFail(t, o, mirrored(true))
+	require.Contains(t, f.Message, "is not mirrored")
+	require.Regexp(t, `lines with "wanted/\d":\n.* writer: put wanted/\d`, f.String())
 	o.Seeds = short.Pick(4, 20)
 	simtest.Run(t, o, mirrored(false))
 }
@@ -161,7 +163,7 @@ func TestTheFinalCheckNeedsNoRetries(t *testing.T) {
 	o := savedPlan(t, plan.Fault{At: 3400e6, For: 1e9, Do: plan.CrashAll})
 	o.Config.Timeout = 500 * time.Millisecond
 	simtest.Run(t, o, func(s *simtest.Sim) {
-		s.Client("alice", idle)
+		s.Client("alice", read)
 		s.Finally(func(ctx context.Context, c *portable.Client) error {
 			_, err := c.Put(ctx, key, nil)
 			return err
