@@ -75,6 +75,7 @@ func (b *boundsChecker) checkStep(p *process, v *logView, e *cluster.Effects, s 
 		needed := int(max(v.last(), s.Last) - min(s.Applied, s.Last))
 		b.checkTail(p, q.Tail, needed, int(m.DataBytes()+m.HistoryBytes()))
 	}
+	b.checkLogCache(p, v, e, s.Applied, &q)
 	if e.Compact > 0 {
 		b.recordCompaction(p, s.Last, e.Compact)
 	}

@@ -20,6 +20,7 @@ func (w *World) checkDamageIsNoticed() {
 	if !p.up || !p.isIntact() {
 		return
 	}
+	p.checkRecoveredCopy(plan.NewStream(w.plan.Seed, "forged", 0))
 	disk := p.disk.mem.Crash(random.Below)
 	defer disk.Discard()
 	r := pickByte(disk, "", random)
@@ -39,6 +40,19 @@ func (w *World) checkDamageIsNoticed() {
 		w.fail("dump", "the dump of a copy of n%d predicts %q, and its recovery fails: %v", p.number, prediction, err)
 	case err != nil:
 		w.probe(probeDumpOfDamage)
+	}
+}
+
+// checkRecoveredCopy recovers a copy of the directory, and then salvages it or forges its log.
+func (p *process) checkRecoveredCopy(random *plan.Stream) {
+	disk := p.disk.mem.Crash(random.Below)
+	defer disk.Discard()
+	if r, err := p.w.recoverCopy(disk); err != nil {
+		p.w.fail("start", "an intact copy of n%d's directory is refused: %v", p.number, err)
+	} else if random.Below(4) == 0 {
+		p.checkSalvageComplete(disk, &r, random)
+	} else {
+		p.w.checkForgedLog(disk, random)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim/internal/model"
+	"github.com/lockstepdb/lockstep/sim/plan"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -82,12 +83,17 @@ func (c *safetyChecker) checkLogReplay(l *process, m *kv.Machine) {
 	if err != nil {
 		panic(err) // cannot happen: every node uses these options
 	}
+	random := plan.NewStream(c.w.plan.Seed, "malformed", 0)
+	c.checkDecoder(random)
+	restoreAt := cluster.FoundingIndex + uint64(random.Below(random.Below(int(m.Applied()))))
 	for i := uint64(cluster.FoundingIndex); i <= m.Applied() && err == nil; i++ {
 		var commands []byte
 		if e := c.committed[i].entry; e != nil && holdsCommands(e) {
 			commands = e.GetData()
 		}
-		_, _, err = fresh.Apply(i, commands, nil)
+		if _, _, err = fresh.Apply(i, commands, nil); err == nil && i == restoreAt {
+			c.checkRestorer(fresh, random)
+		}
 	}
 	if err != nil || fresh.StateHash() != m.StateHash() {
 		c.w.fail("replay", "the log, applied from its beginning, gives another state than n%d holds at index %d (%v)",

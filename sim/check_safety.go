@@ -64,6 +64,7 @@ type logView struct {
 	// ackedTerm the term of its latest such response.
 	ackedIndex, ackedTerm uint64
 	hasher                kv.StateHasher
+	lastFrozen            *kv.Machine // that of the latest snapshot or backup
 }
 
 // foundingChain is the digest of a new cluster's initial log, up to cluster.FoundingIndex. It is

@@ -4,6 +4,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // checkSalvage reads a damaged directory of the process as an offline backup does. The result must
@@ -26,5 +27,24 @@ func (p *process) checkSalvage(disk *vfs.Mem) {
 			index <= s.Commit && chain != c.committed[index].chain {
 			p.w.fail("salvage", "the intact part of n%d has a wrong log up to entry %d", p.number, index)
 		}
+	}
+}
+
+// checkSalvageComplete damages a directory from which whole was just recovered. The salvage must
+// name a defect, and keep all that was committed before the damaged segment, or else everything.
+func (p *process) checkSalvageComplete(disk *vfs.Mem, whole *storage.Recovered, random *plan.Stream) {
+	r := pickByte(disk, []string{plan.PartLog, plan.PartIdentity}[random.Below(2)], random)
+	b, _ := disk.ReadFile(r.name) // pickByte has read it
+	var before durableLog
+	if r.inflict(disk, random); r.part == plan.PartIdentity {
+		before.commit = whole.HardState.Commit
+	} else if r.from > headerBytes { // the checkpoint is intact
+		before.readCheckpoint(b[headerBytes+frameBytes:])
+	}
+	commit := max(before.commit, whole.Snapshot.Index)
+	s, err := storage.Salvage(disk, dataDir, nil, func(int64, int64) error { return nil })
+	if commit > cluster.FoundingIndex && !r.isInVersion() && (min(s.Commit, s.Reached) < commit || s.Defects == nil) {
+		p.w.fail("salvage", "n%d has entry %d committed and intact, though %v; the salvage ends at %d, with %v and %v",
+			p.number, commit, r, s.Commit, s.Defects, err)
 	}
 }

@@ -113,6 +113,7 @@ func onDiskCheck(w *World, ev *event) {
 // measureDisk measures free disk space and reacts as replica.DiskPolicy decides: by events for the
 // node, such as one that makes it refuse puts, and by compacting the log.
 func (p *process) measureDisk() {
+	p.checkStoreFigures()
 	applied, size := p.node.Marks().Applied, replica.SnapshotBytes(p.machine)
 	space, err := p.store.Measure(applied, size)
 	if err != nil {

@@ -1,5 +1,10 @@
 package sim
 
+import (
+	"errors"
+	"syscall"
+)
+
 // This file simulates the log's background work: recording its end, preparing the next segment, and
 // compaction. They run concurrently with writes, as on their own goroutine in package host.
 
@@ -39,6 +44,9 @@ func onSegmentPrepared(w *World, ev *event) {
 	}
 	p.preparing = false
 	err := p.store.Prepare()
+	if errors.Is(p.store.Err(), syscall.ENOSPC) || errors.Is(p.store.Err(), syscall.EMFILE) {
+		w.fail("disk", "n%d stops its store for a shortage that it could wait out: %v", p.number, err)
+	}
 	if p.prepareFailed = err != nil && p.store.Err() == nil && !p.disk.powerLost; p.prepareFailed {
 		err = nil // the disk is full; onDiskCheck retries
 	}

@@ -167,6 +167,7 @@ func (p *process) startNode() {
 	}
 	p.checkStartAfterCorruption(&recovered, epoch)
 	p.checkRecoveryDurable()
+	p.checkStoreFigures()
 	p.readDurable()
 	p.node, p.machine, p.members, p.role =
 		node, recovered.Machine, recovered.Membership, cluster.Role{Term: recovered.HardState.Term}
