@@ -125,8 +125,9 @@ func (c *safetyChecker) checkRestorer(m *kv.Machine, random *plan.Stream) {
 	content := parts.content()
 	for range min(24, restoredBytesMax/(1+m.SnapshotBytes())) {
 		changed, at := slices.Clone(parts), random.Below(len(parts))
+		// Sometimes a chunk is repeated or omitted instead.
 		if changed[at] = malform(parts[at], random); at > 1 && random.Below(8) == 0 {
-			changed = slices.Concat(parts[:at], parts[at-1+2*random.Below(2):]) // repeats or omits a chunk
+			changed = slices.Concat(parts[:at], parts[at-1+2*random.Below(2):])
 		}
 		r, meta, err := changed.restore(m.Options())
 		if err != nil && !errors.As(err, new(*kv.SnapshotError)) || err == nil && (!hasPossibleKeys(r) ||
