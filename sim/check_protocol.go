@@ -53,6 +53,7 @@ type nodeState struct {
 	// plus the time by which its log entries have since advanced the replicated clock that expires
 	// leases. Both are in nanoseconds.
 	now, logTime int64
+	choices      choices
 }
 
 func (c *protocolChecker) init(w *World) {
