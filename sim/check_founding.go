@@ -108,11 +108,13 @@ func (p *process) recordedFounders() []storage.Met {
 	return id.Met
 }
 
-// checkNamesMissing verifies that a node that keeps waiting for a founding node names it in its
+// checkNamesMissing verifies that a node names exactly the founding nodes that it waits for in its
 // log. The operator has nothing else to go by.
-func (c *foundingChecker) checkNamesMissing(p *process, awaited uint64, logged string) {
-	if !strings.Contains(logged, fmt.Sprintf("node %d (", awaited)) {
-		c.w.fail("founding", "n%d waits for n%d, and logs that it waits for %q", p.number, awaited, logged)
+func (c *foundingChecker) checkNamesMissing(p *process, meetings []*meeting, logged string) {
+	for _, m := range meetings {
+		if strings.Contains(logged, fmt.Sprintf("node %d (", m.node)) == m.agreed {
+			c.w.fail("founding", "n%d waits for n%d: %v; it logs that it waits for %q", p.number, m.node, !m.agreed, logged)
+		}
 	}
 }
 

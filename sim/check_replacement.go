@@ -279,7 +279,9 @@ func (c *replacementChecker) checkReached(p *process, applicant uint64) {
 
 // checkStatusByNumber verifies that users see one member for each number, and no raft id.
 func (p *process) checkStatusByNumber() {
-	s, last := p.node.Status().ByNumber(), uint64(0)
+	raw := p.node.Status()
+	s, last := raw.ByNumber(), uint64(0)
+	p.checkShownMembers(&raw, &s)
 	for _, m := range s.Membership.Members {
 		own, _ := p.members.FindNode(m.ID)
 		state := s.Replacement(m.ID).State

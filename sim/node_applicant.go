@@ -36,6 +36,8 @@ type applicant struct {
 	advice  string   // the latest result of Waiting
 	hadRoom bool     // it has looked at its directory while the disk was not full
 	adopted bool     // onApplicantAccepted is scheduled
+	rounds  int
+	peers   [len(addresses)]peerTruth // by node number
 }
 
 // exitOrApply ends a node that can't continue with its directory, because of err. proven is what
@@ -136,7 +138,8 @@ func onInquiry(w *World, ev *event) {
 	for _, peer := range a.Peers() {
 		p.greetAddress(peer.ID)
 	}
-	switch err := a.EndRound(); {
+	err := a.EndRound()
+	switch p.checkAdvice(err); {
 	case err == nil:
 		if advice := a.Waiting(); advice != a.advice && !a.IsAgreed() {
 			a.advice = advice
@@ -163,6 +166,7 @@ func onInquiry(w *World, ev *event) {
 func (p *process) verifyAsApplicant(h *peering.Hello) error {
 	a := p.applicant
 	err := a.Verify(h)
+	p.notePeerTruth(h)
 	if a.IsAgreed() && !a.adopted {
 		a.adopted = true
 		p.w.faults.trigger(p, plan.IsAccepted, 0)

@@ -29,6 +29,7 @@ type meeting struct {
 	wait   int64  // the backoff after the current handshake, in nanoseconds
 	dueAt  int64  // when the backoff ends; 0 during a handshake
 	hurry  bool   // the peer has made progress during the current handshake
+	agreed bool   // the peer has listed the same instances
 }
 
 // handshakeTimeout is how long a dialler waits for an answer, and formationPollMax how long package
@@ -134,9 +135,8 @@ func onGreetingAnswered(w *World, ev *event) {
 		return
 	}
 	done := f.Record(m.node, &theirs, err)
-	if !done && m.wait == peering.MeetIntervalMaxNanos {
-		w.founding.checkNamesMissing(p, m.node, f.Missing())
-	}
+	m.agreed = done && err == nil
+	w.founding.checkNamesMissing(p, f.meetings, f.Missing())
 	switch {
 	case done:
 	case m.hurry:
@@ -169,6 +169,9 @@ func onFormationPoll(w *World, ev *event) {
 		return
 	}
 	formed, err := p.formation.Advance(wallBase + w.now)
+	if p.identity.IsFormed() != p.store.Identity().Formed || formed != p.identity.IsFormed() {
+		w.fail("founding", "n%d and its directory disagree on whether it has formed", p.number)
+	}
 	if r := peering.AsRefusal(err); r != nil {
 		p.exitRefused(r)
 		return

@@ -1,0 +1,99 @@
+package sim
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/peering"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+// peerTruth is the true state of a peer at its last handshake with an applicant.
+type peerTruth struct {
+	until               int    // the last round in which the applicant remembers it
+	state               string // "older", "lost", "member", or "spare" for one without a membership
+	requested, switched bool
+}
+
+// notePeerTruth records a peer's state. Only a running node can be asked, as others' Hellos travel.
+func (p *process) notePeerTruth(h *peering.Hello) {
+	number, t := cluster.NodeNumber(h.Node), peerTruth{until: p.applicant.rounds + 10, state: "lost"}
+	at := slices.IndexFunc(p.w.processes, func(q *process) bool { return q.up && q.instance == h.Instance })
+	if h.Commands.Newest < cluster.ReplacementVersion {
+		t.state = "older"
+	} else if h.Founding != 0 && !h.Formed { // a founding node, which may have formed since
+	} else if at >= 0 && len(p.w.processes[at].members.Members) > 0 {
+		m, _ := p.w.processes[at].members.FindNode(p.configured)
+		t.state, t.requested, t.switched = "member", m.IsBeingReplaced(), h.Commands.Oldest >= cluster.ReplacementVersion
+	} else if int(number) > p.w.plan.Nodes {
+		t.state = "spare"
+	}
+	p.applicant.peers[number] = t
+}
+
+// namedNodes finds the lists of nodes in an applicant's advice, each with the words before it.
+var namedNodes = regexp.MustCompile(`(release of |state of |complete on |left on |only |\()nodes? ([\d, ]*\d|)`)
+
+// checkAdvice verifies, when an applicant's round has ended with err, that it gives up only for a
+// true reason, that it names the right nodes, and that the remedy fits their state.
+func (p *process) checkAdvice(err error) {
+	a, automatic := p.applicant, p.w.plan.Replacement == plan.AutomaticReplacement
+	nodes, requested, switched, advice := map[string][]string{}, false, false, a.Waiting()
+	for number, t := range a.peers {
+		if t.until > a.rounds {
+			nodes[t.state] = append(nodes[t.state], fmt.Sprint(number))
+			requested, switched = requested || t.requested, switched || t.switched
+		}
+	}
+	a.rounds++
+	if waits := automatic || requested || a.IsAgreed(); errors.Is(err, peering.ErrTryAgain) ||
+		errors.Is(err, peering.ErrNotRequested) && waits || err == nil && !waits && a.rounds > 4 {
+		p.w.fail("replacement", "n%d has a reason to wait: %v; its round ends with: %v", p.number, waits, err)
+	}
+	says := func(words string) bool { return strings.Contains(advice, words) }
+	if err != nil || a.IsAgreed() || says("can't be replaced yet") || !requested && a.old.Keep && says("#a-contradiction") {
+		return
+	}
+	older, lost, members := len(nodes["older"]) > 0, len(nodes["lost"]), len(nodes["member"])
+	noQuorum := !older && (members == 0 || lost > 0 && members <= lost+1)
+	oneOfTwo := !older && !noQuorum && !requested && members == 1 && p.w.plan.Nodes == 2 && p.configured <= 2
+	needsOperator := !requested && (!automatic || a.old.Keep || !switched || !noQuorum && a.rounds > 30)
+	right := !says("#a-contradiction") && !says("restored") && says("upgrade") == older &&
+		(says("is lost, too") || says("not complete")) == (noQuorum && lost > 0) && says("one of two") == oneOfTwo &&
+		(says("no member answers") || says("no other node")) == (noQuorum && lost == 0) &&
+		says("member replace") == (older || oneOfTwo || members > 0 && needsOperator)
+	for _, m := range namedNodes.FindAllStringSubmatch(advice, -1) {
+		state := map[string]string{"release of ": "older", "state of ": "lost", "complete on ": "lost"}[m[1]]
+		right = right && m[2] != "" && m[2] == strings.Join(nodes[cmp.Or(state, "member")], ", ")
+	}
+	if !right {
+		p.w.fail("replacement", "n%d has met %v (requested: %v), and advises: %s", p.number, nodes, requested, advice)
+	}
+}
+
+// checkShownMembers verifies that the status by number, shown, says about each number what raw says
+// about its successor or, if there is none or the holder is this node or leads, about its holder.
+func (p *process) checkShownMembers(raw, shown *cluster.Status) {
+	for _, m := range raw.Membership.Members {
+		holder, _ := raw.Membership.FindNode(cluster.NodeNumber(m.ID))
+		next, added := raw.Membership.FindSuccessor(holder.ID)
+		got, _ := shown.Membership.Find(cluster.NodeNumber(m.ID))
+		r := shown.Replacement(got.ID)
+		at := slices.IndexFunc(raw.Peers, func(q cluster.PeerStatus) bool { return q.ID == m.ID })
+		to := slices.IndexFunc(shown.Peers, func(q cluster.PeerStatus) bool { return q.ID == got.ID })
+		sent := at >= 0 && raw.Peers[at].State == "snapshot"
+		// The list has the condition of each cluster.ReplacementState.
+		fits := []bool{m.ID == got.ID && !m.Lost, m.Lost && !added, added && sent, added && !sent,
+			m.BecomesVoter && !m.Lost && !added, m.ID != got.ID && !m.IsBeingReplaced()}[r.State]
+		if (!added || (m.ID == next.ID) != (holder.ID == p.id || holder.ID == raw.Role.Leader)) &&
+			(!fits || got.Instance != m.Instance || (r.Old == holder.Instance) != holder.Lost ||
+				(at < 0) != (to < 0) || at >= 0 && raw.Peers[at].Match != shown.Peers[to].Match) {
+			p.w.fail("replacement", "n%d shows n%d as %+v with %+v, and the peers %+v", p.number, m.ID, got, r, shown.Peers)
+		}
+	}
+}
