@@ -84,6 +84,11 @@ func (c *contradictionChecker) checkStep(p *process, commit uint64, events []clu
 	if l := w.process(p.role.Leader); l == nil || l.fork == p.fork {
 		p.ownCommit = p.node.Marks().Commit
 	}
+	for _, m := range e.Messages {
+		if !isReport(m) && p.reports(m.GetTo()) {
+			w.fail("contradiction", "n%d sends a %v to n%d, which it knows as diverged", p.number, m.GetType(), m.GetTo())
+		}
+	}
 	for _, peer := range p.node.Status().Peers {
 		// A deposed leader may still count what the peer had before it went back.
 		acked := slices.ContainsFunc(events, func(e cluster.Event) bool {

@@ -101,6 +101,11 @@ func onStrayDue(w *World, ev *event) {
 		w.fail("handshake", "n%d does not refuse a process with the mistake %q for that reason: %v",
 			p.number, o.Wrong, err)
 	}
+	// The node must refuse it as the dialler too, even if the stray accepts the node.
+	own, theirs := p.Hello(s.node), s.Hello(target)
+	if _, err := peering.Conclude(p, &own, theirs.Packet()); peering.AsRefusal(err) == nil {
+		w.fail("handshake", "n%d dials a process with the mistake %q, and does not refuse it", p.number, o.Wrong)
+	}
 	w.probe(probeStrayRefused)
 }
 

@@ -28,6 +28,7 @@ type forwardConn struct {
 	toIncarnation  uint64
 	calls, replies pipe
 	answers        peering.AnswerQueue
+	packetBytes    int // the leader's limit for a packet of replies
 	held           int // the admitted calls that the leader has not answered
 	// sending and answering are set while the next write of either end is scheduled.
 	sending, answering bool
@@ -72,6 +73,9 @@ func (p *process) Forward(f *replica.Forward) {
 		p.takeReplies(cluster.Reply{ID: f.ID, Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
 		return
 	}
+	if d := f.Request.Deadline; d != 0 && (f.Timeout <= 0 || f.Timeout != d-p.clock.now(p.w.now)) {
+		p.w.fail("forward", "n%d forwards a request with another timeout than it has left", p.number)
+	}
 	if p.number%2 == 0 {
 		call.Trace = tracedCall
 	}
@@ -104,7 +108,7 @@ func (p *process) openForwardConn(q *process) {
 	l.calls.Connect(peering.Features{Traces: true})
 	l.forward = &forwardConn{
 		from: p, to: q, fromID: p.id, toIncarnation: q.incarnation, answers: peering.NewAnswerQueue(q.knobs()),
-		requests: map[uint64]*forwardedRequest{},
+		requests: map[uint64]*forwardedRequest{}, packetBytes: q.knobs().ForwardPacketBytes.Or(peering.PacketBytesTarget),
 	}
 }
 
@@ -261,6 +265,9 @@ func onRepliesArrival(w *World, ev *event) {
 		if err := cmp.Or(frameErr, err); err != nil {
 			w.fail("codec", "a reply of n%d to a forwarded request does not decode: %v", c.to.number, err)
 			return
+		}
+		if !f.More() && len(packet)-len(payload)-peering.FrameHeaderBytes >= c.packetBytes {
+			w.fail("bounds", "n%d adds a reply to a packet that has reached %d bytes", c.to.number, c.packetBytes)
 		}
 		replies = append(replies, reply)
 		c.checkReply(&replies[len(replies)-1])

@@ -305,6 +305,10 @@ func (j *snapshotTransfer) openReceiver(to, from *process) (err error) {
 		return errTransferBroken
 	}
 	place := to.incoming.Receive(j.message.GetTerm())
+	if r := to.receiving; (place == replica.Taken) != (r == nil) ||
+		r != nil && (place == replica.Yields) != (r.message.GetTerm() < j.message.GetTerm()) {
+		to.w.fail("snapshot", "n%d does not receive exactly one snapshot at a time, that of the latest leader", to.number)
+	}
 	if place == replica.Yields {
 		to.receiving.replaced = true
 		to.receiving.abort(to.w)
