@@ -30,8 +30,8 @@ func (p *process) checkChoices(events []cluster.Event, e *cluster.Effects) {
 			c.laggards = append(c.laggards, m.GetTo())
 		}
 	}
-	if p.w.failure != nil || len(c.laggards) == 0 && (!ticked || b.ticks%3 != 0) { // a Status is expensive
-		return
+	if p.w.failure != nil || len(c.laggards) == 0 && (!ticked || b.ticks%3 != 0) {
+		return // a Status is too expensive for every step
 	}
 	s := p.node.Status()
 	c.rounds.checkReady(p, &s, e, b.ticks)

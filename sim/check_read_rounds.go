@@ -51,7 +51,7 @@ func (c *readRounds) checkStep(p *process, events []cluster.Event, e *cluster.Ef
 	switch {
 	case c.off:
 		return
-	case asks && !needed && answers < 2: // a second answer may have served the reads of the new round
+	case asks && !needed && answers < 2: // a second answer may have served the new round
 		p.w.fail("economy", "n%d asks for a read index that no read and no readiness check needs", p.number)
 	case !asks && needed && role.Leader != 0 && (e.Role != nil || ticks >= c.retryAt):
 		p.w.fail("promptness", "n%d needs a read index, and has no recent request for one at its leader", p.number)

@@ -108,7 +108,8 @@ func (p *process) openForwardConn(q *process) {
 	l.calls.Connect(peering.Features{Traces: true})
 	l.forward = &forwardConn{
 		from: p, to: q, fromID: p.id, toIncarnation: q.incarnation, answers: peering.NewAnswerQueue(q.knobs()),
-		requests: map[uint64]*forwardedRequest{}, packetBytes: q.knobs().ForwardPacketBytes.Or(peering.PacketBytesTarget),
+		packetBytes: q.knobs().ForwardPacketBytes.Or(peering.PacketBytesTarget),
+		requests:    map[uint64]*forwardedRequest{},
 	}
 }
 
