@@ -1,0 +1,33 @@
+# With the bug confirmed-founder-named-missing of sim/bugs (a founding node names nodes as missing that have agreed with it)
+# this run fails the check "founding".
+version: 1
+seed: 5
+profile: standard
+nodes: 2
+safety: 0s
+liveness: 60s
+node:
+  tick: 100ms
+  election_ticks: 5
+  heartbeat_ticks: 1
+  request_ticks: 50
+  snapshot_entries: 1000
+  tail_entries: 1000
+  segment_bytes: 65536
+network:
+  latency_min: 1ms
+  latency_max: 1ms
+  ordered: true
+disk:
+  sync_min: 1ms
+  sync_max: 1ms
+peers:
+  found: true
+clients:
+  count: 1
+  pipeline: 1
+  sessions: false
+  attempt: 2s
+  deadline: 6s
+faults: []
+operations: []

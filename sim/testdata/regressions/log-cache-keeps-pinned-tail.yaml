@@ -1,0 +1,31 @@
+# With the bug log-cache-keeps-pinned-tail of sim/bugs (the log cache is trimmed only to the bounds for a snapshot in progress)
+# this run fails the check "bounds".
+version: 1
+seed: 3
+profile: standard
+nodes: 2
+safety: 0s
+liveness: 60s
+node:
+  tick: 100ms
+  election_ticks: 3
+  heartbeat_ticks: 1
+  request_ticks: 50
+  snapshot_entries: 1000
+  tail_entries: 1
+  segment_bytes: 65536
+network:
+  latency_min: 1ms
+  latency_max: 1ms
+  ordered: true
+disk:
+  sync_min: 1ms
+  sync_max: 1ms
+clients:
+  count: 1
+  pipeline: 1
+  sessions: false
+  attempt: 2s
+  deadline: 3s
+faults: []
+operations: []
