@@ -15,6 +15,7 @@ type choices struct {
 	ticks, busyAt int64    // at the last step, and at the last one with a write to the log
 	laggards      []uint64 // the followers that catch up from a snapshot of this leader
 	firstIndex    uint64   // of the entries that a leader had in memory after the last step
+	saving        bool     // it has given its driver a snapshot, and has no result yet
 }
 
 // checkChoices verifies what a node has chosen in a step, after the protocolChecker has seen it.
@@ -25,6 +26,8 @@ func (p *process) checkChoices(events []cluster.Event, e *cluster.Effects) {
 	if c.rounds.checkStep(p, events, e, b.ticks); queues.Appends > 0 {
 		c.busyAt = b.ticks + 1 // the write may end in a step with another tick
 	}
+	c.saving = e.Snapshot != nil || c.saving &&
+		!slices.ContainsFunc(events, func(e cluster.Event) bool { return e.Kind == cluster.EventSnapshotSaved })
 	for _, m := range e.Messages {
 		if m.GetType() == raftpb.MsgSnap {
 			c.laggards = append(c.laggards, m.GetTo())

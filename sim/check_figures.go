@@ -45,7 +45,9 @@ func (b *boundsChecker) checkLogCache(p *process, v *logView, e *cluster.Effects
 	for _, held := range v.entries[len(v.entries)-q.Tail:] {
 		bytes += len(held.entry.GetData())
 	}
-	if e.Role == nil && p.role.State != cluster.Leader && (v.lastFrozen == nil || !v.lastFrozen.Frozen()) {
+	// A save may outlast its machine, if a received snapshot has replaced that.
+	saving := b.w.protocol.nodes[p.number-1].choices.saving || v.lastFrozen != nil && v.lastFrozen.Frozen()
+	if e.Role == nil && p.role.State != cluster.Leader && !saving {
 		most = cmp.Or(int(b.config.TailEntries),
 			max(p.knobs().TailEntries.Or(defaultTail), int(m.DataBytes()+m.HistoryBytes())>>12))
 	}

@@ -11,6 +11,10 @@ import (
 	"sync"
 )
 
+// testScript runs the tests in $0. The limit on CPU time ends a mutant's endless loop, however busy
+// the machine is, and the timeout ends a deadlock.
+const testScript = `ulimit -t 120 && exec "$0" -test.short -test.failfast -test.timeout=5m`
+
 // failedTest matches the name of the first failed test, or the timeout, in the output of tests.
 var failedTest = regexp.MustCompile(`(?m)^--- FAIL: (\S+)|^panic: test (timed out)`)
 
@@ -20,7 +24,7 @@ var failedTest = regexp.MustCompile(`(?m)^--- FAIL: (\S+)|^panic: test (timed ou
 func (e *experiment) testRunner(ctx context.Context, dir string) func(number int) (string, error) {
 	binary := filepath.Join(e.temp, strings.ReplaceAll(dir, "/", "_")+".test")
 	run := func(number int) (string, error) {
-		c := withMutant(exec.CommandContext(ctx, binary, "-test.short", "-test.failfast", "-test.timeout=3m"), number)
+		c := withMutant(exec.CommandContext(ctx, "sh", "-c", testScript, binary), number)
 		c.Dir = dir
 		out, err := c.CombinedOutput()
 		if failure := new(exec.ExitError); ctx.Err() != nil || !errors.As(err, &failure) {
