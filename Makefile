@@ -29,7 +29,7 @@ export GO
 
 .DEFAULT_GOAL := help
 .PHONY: up down build run image binary
-.PHONY: sim sim-nodes chaos check test test-all test-quick soak fuzz search sim-bugs chaos-canary sim-cover cover
+.PHONY: sim sim-nodes chaos check test test-all test-quick soak fuzz search sim-bugs sim-mutants sim-etcd chaos-canary sim-cover cover
 .PHONY: bench failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
 .PHONY: peers etcd-compat etcd-suite etcd-apps kube kube-storage kube-move kube-bench kube-apiserver kube-runner
 .PHONY: verify fmt lint vuln generate generated cross no-replace api-compat deploy-check pictures tools gotestsum clean help help-all
@@ -106,8 +106,12 @@ sim-bugs: ## plant known bugs, and verify that the simulator finds each one
 	@$(GO) run ./sim/bugs/kill $(ARGS)
 
 # ARGS="-sample 3". An interrupted run resumes.
-sim-mutants: ## measure how many of 200 random mutants the simulator finds (30 min)
+sim-mutants: ## measure how many of 200 random mutants the simulator finds (20 min)
 	@$(GO) run ./internal/devtools/mutate $(ARGS)
+
+# ARGS="--seed 101 --seeds 50 --undo 15271"
+sim-etcd: ## run etcd's server from a seed, also with the fix of a published bug undone (minutes)
+	@cd sim/nodes/etcd && $(GO) run -buildvcs=false . $(ARGS)
 
 # ARGS="retry-applied-twice"
 chaos-canary: build ## plant known bugs, and verify that chaos finds each one (minutes)
@@ -115,7 +119,7 @@ chaos-canary: build ## plant known bugs, and verify that chaos finds each one (m
 	@TEST_BINARY="$(CURDIR)/bin/lockstep" bin/chaos-canary -test.v -test.run Planted -all $(ARGS)
 
 # ARGS="-list kv" lists the statements that did not run, with the reasons.
-sim-cover: ## measure how much of the node's code the simulator runs; fail if too little
+sim-cover: ## measure how much of the node's code the simulator runs
 	@$(GO) run ./internal/devtools/simcover $(ARGS)
 
 cover: ## measure how much of the code the quick Go tests run
@@ -235,6 +239,7 @@ lint: tools vuln ## run gofmt, go vet, staticcheck and govulncheck
 	cd internal/compat/kube/etcdshim && $(GO) vet ./...
 	cd internal/compat/etcd && $(GO) vet . ./suite
 	cd sim/nodes && $(GO) vet ./...
+	cd sim/nodes/etcd && $(GO) vet ./...
 	$(TOOLS)/staticcheck -tags compat ./...
 	cd sim/nodes && $(TOOLS)/staticcheck ./...
 

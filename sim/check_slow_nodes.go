@@ -51,6 +51,10 @@ type slowState struct {
 	handOvers                  uint64 // of this incarnation
 	incarnation                uint64
 	leaderLostAt               int64 // on its own clock
+	// silentSteps counts its steps since its last health message, at most one in each election
+	// timeout. The last one was counted at countedAt.
+	silentSteps int
+	countedAt   int64
 }
 
 const (
@@ -97,7 +101,7 @@ func (c *slowNodeChecker) checkStep(p *process, events []cluster.Event, effects 
 		return
 	}
 	if s.incarnation != p.incarnation {
-		s.incarnation, s.handOvers, s.leaderLostAt = p.incarnation, 0, -never
+		s.incarnation, s.handOvers, s.leaderLostAt, s.silentSteps = p.incarnation, 0, -never, 0
 	}
 	if e.Role != nil {
 		c.roleChangedAt, s.leadsSince = w.now, w.now
@@ -123,7 +127,7 @@ func (c *slowNodeChecker) checkStep(p *process, events []cluster.Event, effects 
 			}
 		}
 	}
-	if reports && (c.exact || p.role.State == cluster.Leader) {
+	if c.checkReports(p, s, reports); reports && (c.exact || p.role.State == cluster.Leader) {
 		c.checkStatus(p, s)
 	}
 	if len(effects.Responses) > 0 && c.isSettled(int64(plan.SlowNodeTime)) {
@@ -134,6 +138,20 @@ func (c *slowNodeChecker) checkStep(p *process, events []cluster.Event, effects 
 // isHealthMessage excludes the reports of package crosscheck, which are version 2 of that type.
 func isHealthMessage(m *raftpb.Message) bool {
 	return m.GetType() == cluster.MsgHealth && m.GetContext()[0] == 1
+}
+
+// checkReports verifies that a node keeps sending health messages. One that sent none would escape
+// checkStatus.
+func (c *slowNodeChecker) checkReports(p *process, s *slowState, reports bool) {
+	const silentStepsMax = 4
+	switch {
+	case reports || !c.exact || len(c.nodes) == 1 || !p.avoidsSlowNodes():
+		s.silentSteps = 0
+	case c.w.now-s.countedAt >= c.w.electionTimeout():
+		if s.countedAt, s.silentSteps = c.w.now, s.silentSteps+1; s.silentSteps > silentStepsMax {
+			c.w.fail("slowness", "n%d has sent no health message for %d election timeouts", p.number, silentStepsMax)
+		}
+	}
 }
 
 // checkCampaign verifies that a node that knows that it is slow lets the others campaign first.

@@ -1,5 +1,5 @@
 // Command charts draws the bar charts of a Markdown page from the page's own tables, so that a
-// chart can't disagree with its table. `make generate` runs it for docs/performance.md.
+// chart can't disagree with its table. `make generate` runs it for the pages that have charts.
 //
 // A comment names the columns to draw, from the next table. The image after it gives the chart's
 // title and file:
@@ -9,6 +9,7 @@
 package main
 
 //go:generate go run . ../../../docs/performance.md
+//go:generate go run . ../../../docs/evaluation.md
 
 import (
 	"fmt"

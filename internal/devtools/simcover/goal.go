@@ -5,27 +5,24 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"strconv"
 	"strings"
 )
 
 const goalsDir = "sim/testdata/uncovered"
 
-// goal is the coverage that a package must keep, and the reasons for what remains. Its file reads:
+// goal is a package to measure, with the reasons for what no seed executes. Its file reads:
 //
 //	package cluster/replica
-//	floor 95
 //
 //	A reason, in one line.
 //		Function Type.Method
 //		file.go
 //
-// The floor is in percent. The indented lines name the functions and files in which the reason
-// holds. A function's name takes precedence over its file's.
+// The indented lines name the functions and files in which the reason holds. A function's name
+// takes precedence over its file's.
 type goal struct {
 	file    string
-	dir     string // the package, relative to the module's root
-	floor   float64
+	dir     string            // the package, relative to the module's root
 	reasons map[string]string // by the name of a function or file
 }
 
@@ -64,14 +61,12 @@ func parseGoal(file, text string) (*goal, error) {
 			}
 		case len(words) == 2 && words[0] == "package":
 			g.dir = words[1]
-		case len(words) == 2 && words[0] == "floor":
-			g.floor, _ = strconv.ParseFloat(words[1], 64)
 		default:
 			reason = line
 		}
 	}
-	if g.dir == "" || g.floor <= 0 || g.floor > 100 {
-		return nil, fmt.Errorf("%s needs the lines `package DIRECTORY` and `floor PERCENT`", file)
+	if g.dir == "" {
+		return nil, fmt.Errorf("%s needs the line `package DIRECTORY`", file)
 	}
 	return g, nil
 }

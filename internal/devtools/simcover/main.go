@@ -2,9 +2,12 @@
 // module's root: `make sim-cover`.
 //
 // It prints a row for each package that has a file in sim/testdata/uncovered, and exits with code 1
-// if a seed fails or a package is below the floor in its file. The file also says why the remaining
-// statements are not executed; see goal.go for its format. Files named deprecated*.go are not
-// counted: they keep old exported names for other programs, and no node runs them.
+// if a seed fails. The file says why the remaining statements are not executed; see goal.go for its
+// format. Files named deprecated*.go are not counted: they keep old exported names for other
+// programs, and no node runs them.
+//
+// The share has no minimum, since executing a statement is far from finding its bugs. Command
+// mutate measures that.
 package main
 
 import (
@@ -17,9 +20,6 @@ import (
 	"runtime"
 	"syscall"
 )
-
-// floorSeeds is the number of seeds for which the floors hold.
-const floorSeeds = 1000
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -34,7 +34,7 @@ func main() {
 func run(ctx context.Context) error {
 	var m measurement
 	flag.Uint64Var(&m.from, "from", 1, "the first seed")
-	flag.Uint64Var(&m.seeds, "seeds", floorSeeds, "how many seeds to run; with fewer, the floors are not checked")
+	flag.Uint64Var(&m.seeds, "seeds", 1000, "how many seeds to run")
 	flag.Uint64Var(&m.workers, "workers", uint64(runtime.NumCPU()), "processes that run seeds")
 	list := flag.String("list", "", "print the statements that no seed executes, of one package (such as kv) or all")
 	again := flag.Bool("again", false, "report on "+profileFile+", which the last call wrote, and run no seed")
@@ -74,8 +74,5 @@ func run(ctx context.Context) error {
 	if *list == "" {
 		fmt.Println(`List what remains: make sim-cover ARGS="-again -list all"`)
 	}
-	if *again || m.seeds < floorSeeds {
-		return failed
-	}
-	return errors.Join(failed, checkFloors(reports))
+	return failed
 }

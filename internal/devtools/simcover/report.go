@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -97,20 +96,10 @@ func (r *report) printRemaining(out io.Writer) {
 
 func printTable(out io.Writer, reports []*report) {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "package\tstatements\texecuted\tfloor\tremaining\twithout a reason\tdeprecated, not counted")
+	fmt.Fprintln(w, "package\tstatements\texecuted\tremaining\twithout a reason\tdeprecated, not counted")
 	for _, r := range reports {
-		fmt.Fprintf(w, "%s\t%d\t%.1f%%\t%g%%\t%d\t%d\t%d\n",
-			r.dir, r.statements, r.percent(), r.floor, r.statements-r.executed, r.count(noReason), r.deprecated)
+		fmt.Fprintf(w, "%s\t%d\t%.1f%%\t%d\t%d\t%d\n",
+			r.dir, r.statements, r.percent(), r.statements-r.executed, r.count(noReason), r.deprecated)
 	}
 	w.Flush()
-}
-
-func checkFloors(reports []*report) (err error) {
-	for _, r := range reports {
-		if r.percent() < r.floor {
-			err = errors.Join(err, fmt.Errorf("the seeds execute %.1f%% of %s, and %s demands %g%%; "+
-				`see make sim-cover ARGS="-again -list %s"`, r.percent(), r.dir, r.file, r.floor, r.dir))
-		}
-	}
-	return err
 }

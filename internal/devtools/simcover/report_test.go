@@ -49,25 +49,22 @@ func reportOf(t *testing.T, goalText string) (*report, error) {
 }
 
 func TestWhatRemainsIsListedByReason(t *testing.T) {
-	r, err := reportOf(t, "package p\nfloor 50\n\nToo large.\n\tT.Get\n")
+	r, err := reportOf(t, "package p\n\nToo large.\n\tT.Get\n")
 	require.NoError(t, err)
 	var out strings.Builder
 	r.printRemaining(&out)
 	require.Equal(t, "p, 1 statements: "+assertion+"\n  p/p.go:4 T.Get (1): panic(\"negative\")\n\n"+
 		"p, 1 statements: "+noReason+"\n  p/p.go:13 idle (1): println()\n\n"+
 		"p, 1 statements: Too large.\n  p/p.go:7 T.Get (1): return 9\n\n", out.String())
-	require.NoError(t, checkFloors([]*report{r}))
-	r.floor = 51
-	require.ErrorContains(t, checkFloors([]*report{r}), "execute 50.0% of p, and p.txt demands 51%")
+	require.InDelta(t, 50, r.percent(), 0.01)
 }
 
 func TestGoalsThatAreWrong(t *testing.T) {
 	for text, want := range map[string]string{
-		"package p\n":                                   "needs the lines",
-		"package p\nfloor many\n":                       "needs the lines",
-		"package p\nfloor 1\n\tidle\n":                  "p.txt:3: idle needs exactly one reason",
-		"package p\nfloor 1\nA.\n\tidle\nB.\n\tidle\n":  "p.txt:6: idle needs exactly one reason",
-		"package p\nfloor 1\nA.\n\tp.go gone gone.go\n": "does not have: gone gone.go",
+		"A.\n":                                   "needs the line",
+		"package p\n\n\tidle\n":                  "p.txt:3: idle needs exactly one reason",
+		"package p\n\nA.\n\tidle\nB.\n\tidle\n":  "p.txt:6: idle needs exactly one reason",
+		"package p\n\nA.\n\tp.go gone gone.go\n": "does not have: gone gone.go",
 	} {
 		_, err := reportOf(t, text)
 		require.ErrorContains(t, err, want, text)

@@ -1,9 +1,9 @@
 // Command etcd runs etcd's server from a seed, with the runtime and the network of sim/nodes. It
 // is an experiment outside CI: does the mechanism work for a store that we did not write, and does
-// it find that store's published bugs? In this directory, run
+// it find that store's published bugs?
 //
-//	go run . --seeds 20 --twice        # etcd with its fixes; each seed must repeat and pass
-//	go run . --seeds 20 --undo 15271   # with one fix undone; --help lists the others
+//	make sim-etcd ARGS="--seeds 20 --twice"       # with its fixes; each seed must repeat and pass
+//	make sim-etcd ARGS="--seeds 20 --undo 15271"  # with one fix undone; --help lists the others
 //
 // A seed that fails with --undo is run again with the fix, as a control. The last seed's files
 // stay in bin/sim-etcd. Package runseed has the cluster, the faults and the checks.
