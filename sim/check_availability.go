@@ -90,12 +90,6 @@ func (w *World) healthyQuorum() []*process {
 	if !ok || slices.ContainsFunc(w.processes, (*process).isOverloaded) {
 		return nil
 	}
-	if l := w.leader(); l != nil && l.snapshotCorruptions > 1 && l.corruption != nil &&
-		l.corruption.part == plan.PartSnapshot {
-		// A node waits before it replaces a second corrupted snapshot, and followers that need the
-		// snapshot cannot catch up meanwhile.
-		return nil
-	}
 	isHealthy := func(m *cluster.Member) bool {
 		p := w.process(m.ID)
 		return p.up && p.shutdown == nil && p.paused == 0 && excused&(1<<p.number) == 0 && p.isMember(m) &&
