@@ -11,13 +11,17 @@ import (
 
 func TestChartsMatchTheirTables(t *testing.T) {
 	const docs = "../../../docs"
-	page, err := os.ReadFile(filepath.Join(docs, "performance.md"))
-	require.NoError(t, err)
-	charts, err := parse(string(page))
-	require.NoError(t, err)
+	var charts []barChart
+	for _, name := range []string{"performance.md", "evaluation.md"} {
+		page, err := os.ReadFile(filepath.Join(docs, name))
+		require.NoError(t, err)
+		more, err := parse(string(page))
+		require.NoError(t, err)
+		charts = append(charts, more...)
+	}
 	files, err := os.ReadDir(filepath.Join(docs, "charts"))
 	require.NoError(t, err)
-	require.Len(t, charts, len(files), "every file in docs/charts must be a chart of the page")
+	require.Len(t, charts, len(files), "every file in docs/charts must be a chart of a page")
 	for _, c := range charts {
 		saved, err := os.ReadFile(filepath.Join(docs, c.file))
 		require.NoError(t, err)

@@ -13,13 +13,20 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 )
 
-// chaosTime is how long real nodes with a mutant run under faults.
-const chaosTime = 30 * time.Second
+const (
+	// chaosTime is how long real nodes with a mutant run under faults.
+	chaosTime = 30 * time.Second
+	// chaosTimeMax is when a run is interrupted, and judged by what it has seen. Chaos would wait
+	// for minutes for nodes that exit at each start.
+	chaosTimeMax = 75 * time.Second
+)
 
 // runChaos runs `lockstep chaos` once, with a mutant in all nodes. The reports are kept, since a
 // run of real processes can't be repeated.
 func (e *experiment) runChaos(ctx context.Context, number int) (search, error) {
-	c := exec.CommandContext(ctx, e.worker, "chaos", "--for", chaosTime.String(), "--seed", strconv.Itoa(number),
+	limited, cancel := context.WithTimeout(ctx, chaosTimeMax)
+	defer cancel()
+	c := exec.CommandContext(limited, e.worker, "chaos", "--for", chaosTime.String(), "--seed", strconv.Itoa(number),
 		"--out", filepath.Join(reportsDir, "chaos", e.sample[number-1].ID))
 	c.Env = append(c.Environ(), mutant.Variable+"="+strconv.Itoa(number))
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // so that it stops its nodes

@@ -71,7 +71,7 @@ func (e *experiment) measure(ctx context.Context) ([]result, error) {
 		}
 	}
 	results := make([]result, len(e.sample))
-	err := e.forEach(ctx, "mutants", workers, 0, len(results), func(ctx context.Context, i int) (err error) {
+	err := e.forEach(ctx, "mutants", workers, len(results), func(ctx context.Context, i int) (err error) {
 		results[i].mutation = e.sample[i]
 		results[i].search, err = once(e.journal, "search "+e.sample[i].ID, func() (search, error) {
 			return searchFor(ctx, i+1)
@@ -86,7 +86,7 @@ func (e *experiment) measure(ctx context.Context) ([]result, error) {
 	for _, dir := range mutatedPackages {
 		runTests[dir] = e.testRunner(ctx, dir)
 	}
-	return results, e.forEach(ctx, "unit tests", e.workers, 0, len(results), func(_ context.Context, i int) (err error) {
+	return results, e.forEach(ctx, "unit tests", e.workers, len(results), func(_ context.Context, i int) (err error) {
 		if r := &results[i]; r.Check == "" {
 			r.Test, err = once(e.journal, "tests "+r.ID, func() (string, error) {
 				return runTests[path.Dir(r.File)](i + 1)
@@ -96,16 +96,15 @@ func (e *experiment) measure(ctx context.Context) ([]result, error) {
 	})
 }
 
-// forEach calls work for the numbers from first to below end, on that many workers. It stops at the
-// first error.
-func (e *experiment) forEach(ctx context.Context, what string, workers, first, end int,
+// forEach calls work for the numbers below end, on that many workers. It stops at the first error.
+func (e *experiment) forEach(ctx context.Context, what string, workers, end int,
 	work func(context.Context, int) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var next atomic.Int64
 	var busy sync.WaitGroup
 	var showing sync.Mutex
-	take := func() int { return first + int(next.Add(1)) - 1 }
+	take := func() int { return int(next.Add(1)) - 1 }
 	for range workers {
 		busy.Go(func() {
 			for i := take(); i < end && ctx.Err() == nil; i = take() {

@@ -29,7 +29,7 @@ import (
 const reportsDir = "reports/sim-mutants"
 
 // strategies are the ways to search. The first is that of `lockstep sim`.
-var strategies = []string{"scenarios", "swarm", "uniform", "guided", "chaos"}
+var strategies = []string{"scenarios", "swarm", "uniform", "chaos"}
 
 // options holds the command's flags.
 type options struct {
@@ -95,7 +95,7 @@ func runExperiment() error {
 		return err
 	}
 	e.line.Clear()
-	printReport(os.Stdout, results, harmless, len(all))
+	printReport(os.Stdout, results, harmless, len(all), e.tests)
 	name := fmt.Sprintf("%s/sample-%d-%s.jsonl", reportsDir, e.number, e.strategy)
 	fmt.Println("see", name, "for each mutant")
 	return writeResults(name, results)

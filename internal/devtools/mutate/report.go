@@ -61,8 +61,9 @@ func share(count, of int) string {
 }
 
 // printReport prints the shares of all mutants, and of the harmful ones by package and by kind. A
-// mutant is harmful unless the simulator has missed it and it is labelled harmless.
-func printReport(out io.Writer, results []result, harmless map[string]bool, population int) {
+// mutant is harmful unless the simulator has missed it and it is labelled harmless. tested says that
+// the survivors' unit tests have run.
+func printReport(out io.Writer, results []result, harmless map[string]bool, population int, tested bool) {
 	rows, unlabelled := map[string]tally{}, 0
 	for i := range results {
 		r, groups := &results[i], []string{"all"}
@@ -80,17 +81,23 @@ func printReport(out io.Writer, results []result, harmless map[string]bool, popu
 		}
 	}
 	all, harmful := rows["all"], rows["harmful"]
-	fmt.Fprintf(out, "the simulator finds %d of %d mutants, of which %d are harmful (model-labelled)\n\n",
+	fmt.Fprintf(out, "the search finds %d of %d mutants; %d of all are harmful (model-labelled)\n\n",
 		all.simulator, all.total(), harmful.total())
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "mutants\tcount\tthe simulator\tonly unit tests\tnothing")
+	row := func(cells ...string) {
+		if !tested {
+			cells = cells[:3]
+		}
+		fmt.Fprintln(w, strings.Join(cells, "\t"))
+	}
+	row("mutants", "count", "the search", "only unit tests", "nothing")
 	names := []string{"all", "harmful"}
 	for _, part := range append(mutatedPackages, kindOperand, kindBoundary, kindCall, kindAssignment) {
 		names = append(names, "  "+part)
 	}
 	for _, name := range names {
 		t, n := rows[name], rows[name].total()
-		fmt.Fprintf(w, "%s\t%d\t%s\t%s\t%s\n", name, n, share(t.simulator, n), share(t.tests, n), share(t.nothing, n))
+		row(name, fmt.Sprint(n), share(t.simulator, n), share(t.tests, n), share(t.nothing, n))
 	}
 	w.Flush()
 	fmt.Fprint(out, "\nfound by a search that runs every seed, within a CPU time of")

@@ -71,32 +71,20 @@ type healthyRun struct {
 	TraceHash uint64
 	Failure   *fleet.Failure
 	Decisive  []int // the numbers of the mutants that may change this run
-	Features  []string
 }
 
 // runAllHealthy runs the sample's seeds without a mutant.
 func (e *experiment) runAllHealthy(ctx context.Context) ([]healthyRun, error) {
 	runs, pool := make([]healthyRun, e.seeds), e.newPool(e.workers, mutant.Record)
 	defer pool.Close()
-	step := len(runs)
-	if e.strategy == "guided" {
-		step = guidedRound
-	}
-	for first := 0; first < len(runs); first += step {
-		novel, end := novelRuns(runs[:first]), min(first+step, len(runs))
-		err := e.forEach(ctx, "healthy seeds", e.workers, first, end, func(ctx context.Context, i int) (err error) {
-			task := fleet.Task{Seed: uint64(e.number*seedsPerSample + i), Profile: plan.Profiles[0]}
-			if len(novel) > 0 && i%2 == 1 {
-				task = vary(novel, task.Seed)
-			}
-			runs[i], err = once(e.journal, fmt.Sprint("run ", i), func() (healthyRun, error) {
-				return e.runHealthy(ctx, pool, task)
-			})
-			return err
+	err := e.forEach(ctx, "healthy seeds", e.workers, len(runs), func(ctx context.Context, i int) (err error) {
+		runs[i], err = once(e.journal, fmt.Sprint("run ", i), func() (healthyRun, error) {
+			return e.runHealthy(ctx, pool, fleet.Task{Seed: uint64(e.number*seedsPerSample + i), Profile: plan.Profiles[0]})
 		})
-		if err != nil {
-			return nil, err
-		}
+		return err
+	})
+	if err != nil {
+		return nil, err
 	}
 	for _, r := range runs {
 		if r.Failure != nil {
@@ -110,9 +98,6 @@ func (e *experiment) runAllHealthy(ctx context.Context) ([]healthyRun, error) {
 func (e *experiment) runHealthy(ctx context.Context, pool *fleet.Pool, task fleet.Task) (healthyRun, error) {
 	r, err := pool.RunSeed(ctx, task)
 	h := healthyRun{Task: task, CPU: r.CPU, TraceHash: r.TraceHash, Failure: r.Failure}
-	if e.strategy == "guided" {
-		h.Features = featuresOf(&r)
-	}
 	for i := range e.sample {
 		if r.Probes[probePrefix+strconv.Itoa(i+1)] > 0 {
 			h.Decisive = append(h.Decisive, i+1)
