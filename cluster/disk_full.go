@@ -7,10 +7,12 @@ import "go.etcd.io/raft/v3/tracker"
 // that the quorum needs has used up its reserve, and then even reads and deletes would fail.
 
 const (
-	// A leader with a full disk waits for fullDiskWaitIntervalsMin intervals, so that the reports
-	// of disks that fill at the same pace arrive first. The wait doubles with each hand-over, so
-	// that leadership does not circle among disks that are full now and then.
-	fullDiskWaitIntervalsMin = 3
+	// A leader with a full disk waits for the ends of fullDiskWaitIntervalsMin intervals, so that
+	// the reports of disks that fill at the same pace arrive first. The first end may come at once.
+	// With the default timings, a follower measures its disk up to two intervals later, and reports
+	// within a third. The wait doubles with each hand-over, so that leadership does not circle
+	// among disks that are full now and then.
+	fullDiskWaitIntervalsMin = 5
 	fullDiskWaitIntervalsMax = 48
 	// fullDiskResetIntervals is for how long a disk must have room before the wait is short again.
 	fullDiskResetIntervals = 600

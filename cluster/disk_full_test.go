@@ -18,7 +18,7 @@ func TestALeaderWithAFullDiskHandsOver(t *testing.T) {
 	c.writes = true
 	c.run(2 * time.Second)
 	c.setDiskFull(true, 1)
-	c.run(2 * time.Second)
+	c.run(3 * time.Second)
 	require.Equal(t, []uint64{1, 2}, c.leaders)
 	require.Equal(t, HandOver{To: 2, DiskFull: true}, c.status(1).LastHandOver)
 	require.Zero(t, c.status(1).HandOverPauseNanos, "a slow leader may still hand over")
@@ -52,6 +52,19 @@ func TestALeaderWithAFullDiskStaysUnlessAQuorumHasRoom(t *testing.T) {
 	}
 }
 
+// Each node measures its free space once a second, so a follower may notice that much later.
+func TestALeaderWaitsForAFollowerThatFillsAtTheSameTime(t *testing.T) {
+	for phase := time.Duration(0); phase < 500*time.Millisecond; phase += 50 * time.Millisecond {
+		c := newSlowCluster(t)
+		c.run(2*time.Second + phase)
+		c.setDiskFull(true, 1)
+		c.run(time.Second + 50*time.Millisecond)
+		c.setDiskFull(true, 2)
+		c.run(5 * time.Second)
+		require.Zero(t, c.status(1).HandOvers, phase)
+	}
+}
+
 func TestDisksThatAreFullInTurnStopMovingLeadership(t *testing.T) {
 	c := newSlowCluster(t)
 	for range 100 {
@@ -66,6 +79,6 @@ func TestDisksThatAreFullInTurnStopMovingLeadership(t *testing.T) {
 	c.run(5 * time.Minute)
 	leader := c.leader()
 	c.setDiskFull(true, leader)
-	c.run(2 * time.Second)
+	c.run(3 * time.Second)
 	require.NotEqual(t, leader, c.leader(), "the wait is short again")
 }
