@@ -110,7 +110,7 @@ sim-mutants: ## measure how many of 200 random mutants the simulator finds (15 m
 	@$(GO) run ./internal/devtools/mutate $(ARGS)
 
 # ARGS="--seed 101 --seeds 50 --undo 15271"
-sim-etcd: ## run etcd's server from a seed, also with the fix of a published bug undone (minutes)
+sim-etcd: ## run etcd's server from a seed, also with a published bug put back (minutes)
 	@cd sim/nodes/etcd && $(GO) run -buildvcs=false . $(ARGS)
 
 # ARGS="retry-applied-twice"

@@ -203,13 +203,13 @@ func userRPC(ctx context.Context, request proto.Message, done func(*policy.Decis
 			return kvconvert.RangeResponse(a.list)
 		}
 	case *kvpb.PutRequest, *kvpb.PutWithTTLRequest:
-		subject = fmt.Sprintf("%.40s = %.40q", c.Key, c.Value)
+		subject = fmt.Sprintf("%.200s = %.40q", c.Key, c.Value)
 	case *kvpb.DeleteRequest:
-		subject = fmt.Sprintf("%.40s", c.Key)
+		subject = fmt.Sprintf("%.200s", c.Key)
 	case *kvpb.TxnRequest:
 		response = func(a *answer) proto.Message { return kvconvert.TxnResultResponse(&a.result, a.txn) }
 		for _, op := range c.Txn.Then[:min(len(c.Txn.Then), userTxnKeysShown)] {
-			subject = strings.TrimSpace(fmt.Sprintf("%s %.40s", subject, op.Key))
+			subject = strings.TrimSpace(fmt.Sprintf("%s %.200s", subject, op.Key))
 		}
 	case *kvpb.CompactRequest:
 		c = kv.Command{Kind: kv.Compact, Revision: q.Revision}

@@ -139,7 +139,7 @@ func (s *userWatch) RecvMsg(reply any) error {
 	r := kvconvert.WatchResponse(b, s.stream.request.Previous)
 	proto.Merge(reply.(proto.Message), r) // copies the store's memory
 	if len(b.Changes) > 0 {
-		c.u.w.emitLog(c.client.rpcs.number, "(watch: %d changes, the first of %.40s, up to revision %d)",
+		c.u.w.emitLog(c.client.rpcs.number, "(watch: %d changes, the first of %.200s, up to revision %d)",
 			len(b.Changes), b.Changes[0].Key, b.Revision)
 		c.preempt()
 	}

@@ -26,7 +26,8 @@ const (
 )
 
 // faultEffect says what a kind of fault disturbs, and for how long. The checks of time and cost
-// decide by this alone whether a fault excuses a node. No fault excuses a violation of safety.
+// decide by this whether a fault excuses a node. They name a kind only to judge that very fault,
+// and the network adds the delays that it draws. No fault excuses a violation of safety.
 type faultEffect struct {
 	reach faultReach
 	// lingers is for how many nanoseconds the effect may outlast the fault, besides its Latency.
@@ -88,7 +89,7 @@ type disturbances struct {
 	latencyUntil int64
 	// progressUntil is when the last message arrives that is replayed, that a Slow fault has
 	// delayed, or that a leader sent over a narrow link. Until then no progress is demanded: such
-	// messages hold up later ones, and those of a former leader keep its followers from campaigning.
+	// messages hold up later ones, and a former leader's keep its followers from campaigning.
 	progressUntil int64
 }
 
@@ -107,7 +108,8 @@ func (w *World) excusedVictims(ignore func(fault int) bool) (victims uint64, ok 
 	// A leader waits before it replaces a second corrupted snapshot, and followers that need the
 	// snapshot cannot catch up meanwhile.
 	l := w.leader()
-	lacksSnapshot := l != nil && l.snapshotCorruptions > 1 && l.corruption != nil && l.corruption.part == plan.PartSnapshot
+	lacksSnapshot := l != nil && l.snapshotCorruptions > 1 && l.corruption != nil &&
+		l.corruption.part == plan.PartSnapshot
 	ok = w.now >= w.disturbed.progressUntil && !lacksSnapshot
 	for i := range w.faults.undo {
 		switch reach, victim := effectOf(w.plan.Faults[i].Do).reach, w.faults.victims[i]; {

@@ -142,6 +142,15 @@ func TestAFailureShowsTheLinesOfWhatItNames(t *testing.T) {
 	require.Regexp(t, `^`+call+logged+`$`, saved(t, f, "related.txt"))
 }
 
+func TestAFailureShowsTheLinesOfALongKey(t *testing.T) {
+	const key = "registry/example.com/widgets/default/the-first-widget-7"
+	f := mustFail(t, brief(t), one(func(ctx context.Context, c *portable.Client) error {
+		_, _ = c.Txn().Then(client.OpPut([]byte(key), nil)).Commit(ctx)
+		return errors.New(key + " is wrong")
+	}))
+	require.Contains(t, f.String(), "alice: txn "+key)
+}
+
 func TestTheTraceHasTheNamesOfTheClients(t *testing.T) {
 	f := mustFail(t, brief(t), jobs("no luck"))
 	trace := saved(t, f, "trace.txt")

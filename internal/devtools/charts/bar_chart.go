@@ -12,6 +12,7 @@ type barChart struct {
 	title, file string
 	series      []string
 	groups      []barGroup
+	oneScale    bool
 }
 
 type barGroup struct {
@@ -41,8 +42,8 @@ const style = `<style>text{font:13px system-ui,sans-serif;fill:#1f2328}.title{fo
 	`.note{fill:#656d76;font-size:11px}.s0{fill:#8c959f}.s1{fill:#0969da}.s2{fill:#54aeff}.s3{fill:#1a7f37}</style>` +
 	`<rect width="100%" height="100%" rx="6" fill="#fff"/>`
 
-// draw returns the chart as an SVG file. Each group has its own scale, because the chart compares
-// the bars of a group, and the rows of a table may differ a hundredfold.
+// draw returns the chart as an SVG file. Unless oneScale is set, each group has its own scale,
+// because the rows of a table may differ a hundredfold.
 func (c barChart) draw() string {
 	var d chart.Drawing
 	rectangle := func(series int, x, y, w, h float64) {
@@ -59,8 +60,12 @@ func (c barChart) draw() string {
 	for _, g := range c.groups {
 		d.Text("label", barsLeft-10, y+float64(len(g.bars)*barHeight)/2+3, "end", g.label)
 		longest := math.SmallestNonzeroFloat64
-		for _, b := range g.bars {
-			longest = max(longest, b.value)
+		for _, other := range c.groups {
+			for _, b := range other.bars {
+				if c.oneScale || other.label == g.label {
+					longest = max(longest, b.value)
+				}
+			}
 		}
 		for i, b := range g.bars {
 			length := max(1, math.Round(b.value/longest*barsWidth))
@@ -70,7 +75,9 @@ func (c barChart) draw() string {
 		}
 		y += groupGap
 	}
-	d.Text("note", width-margin, y+4, "end", "Each group of bars has its own scale.")
+	if !c.oneScale {
+		d.Text("note", width-margin, y+4, "end", "Each group of bars has its own scale.")
+	}
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" width="%d" viewBox="0 0 %[1]d %.0f">`+"\n%s\n%s\n</svg>\n",
 		width, y+margin, style, d.String())
 }

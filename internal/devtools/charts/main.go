@@ -6,6 +6,8 @@
 //
 //	<!-- chart: etcd | Lockstep -->
 //	![Puts per second](charts/puts.svg)
+//
+// With "chart, one scale:" all rows share a scale.
 package main
 
 //go:generate go run . ../../../docs/performance.md
@@ -52,7 +54,7 @@ func write(path string) error {
 
 var (
 	// chartPattern matches the comment, the image, and the next table.
-	chartPattern  = regexp.MustCompile(`(?m)^<!-- chart: (.+) -->\n!\[(.+)\]\((.+)\)\n(?s:.*?)((?:^\|.*\n)+)`)
+	chartPattern  = regexp.MustCompile(`(?m)^<!-- chart(?:, one scale)?: (.+) -->\n!\[(.+)\]\((.+)\)\n(?s:.*?)((?:^\|.*\n)+)`)
 	numberPattern = regexp.MustCompile(`^[0-9][0-9,.]*`)
 )
 
@@ -61,6 +63,7 @@ func parse(page string) ([]barChart, error) {
 	var charts []barChart
 	for _, m := range chartPattern.FindAllStringSubmatch(page, -1) {
 		c := barChart{series: cells(m[1]), title: m[2], file: m[3]}
+		c.oneScale = strings.HasPrefix(m[0], "<!-- chart, one scale")
 		lines := strings.Split(strings.TrimSpace(m[4]), "\n")
 		header := cells(lines[0])
 		for _, line := range lines[min(2, len(lines)):] {

@@ -35,8 +35,12 @@ func (e *experiment) runChaos(ctx context.Context, number int) (search, error) {
 	}
 	s := search{Ran: 1, Seed: uint64(number)}
 	s.Seconds = (c.ProcessState.UserTime() + c.ProcessState.SystemTime()).Round(time.Millisecond).Seconds()
-	if code := exit.Code(c.ProcessState.ExitCode()); code != exit.OK && code != exit.Undecided {
-		s.Check = fmt.Sprint("exit code ", int(code))
+	switch exit.Code(c.ProcessState.ExitCode()) {
+	case exit.OK, exit.Undecided:
+	case exit.Failure:
+		s.Check = "chaos"
+	default:
+		return s, fmt.Errorf("chaos could not run with mutant %s: %v", e.sample[number-1].ID, c.ProcessState)
 	}
 	return s, nil
 }

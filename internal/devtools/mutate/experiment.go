@@ -88,7 +88,7 @@ func (e *experiment) measure(ctx context.Context) ([]result, error) {
 	}
 	return results, e.forEach(ctx, "unit tests", e.workers, len(results), func(_ context.Context, i int) (err error) {
 		if r := &results[i]; r.Check == "" {
-			r.Test, err = once(e.journal, "tests "+r.ID, func() (string, error) {
+			r.Test, err = once(e.journal, "tests "+r.ID+" "+hashOfTests(path.Dir(r.File)), func() (string, error) {
 				return runTests[path.Dir(r.File)](i + 1)
 			})
 		}

@@ -172,12 +172,14 @@ func replacement(e ast.Node, stack []ast.Node) (value, ok bool) {
 }
 
 // matters returns the source of a function that reports whether the later operands of the
-// enclosing condition leave the result to e. It ignores operands that may have side effects.
+// enclosing condition leave the result to e. It stops at an operand that may have side effects.
 func (g *generator) matters(e ast.Node, stack []ast.Node) string {
 	condition := "true"
 	for _, parent := range slices.Backward(stack) {
 		if b, ok := parent.(*ast.BinaryExpr); ok && isLogical(b) {
-			if b.X == e && isPure(b.Y) {
+			if b.X == e && !isPure(b.Y) {
+				break
+			} else if b.X == e {
 				condition += fmt.Sprintf(" && (%s) == %t", g.source(b.Y), b.Op == token.LAND)
 			}
 		} else if u, ok := parent.(*ast.UnaryExpr); !ok || u.Op != token.NOT {

@@ -6,11 +6,13 @@
 // mutant decisive, and only those are repeated with it. Go's libraries for mutation testing build a
 // binary for each mutant and run all of its tests, which would take a hundred times as long.
 //
-// Arguments are the IDs of mutants to measure instead of a sample. The same command resumes an
-// interrupted measurement, unless the code has changed.
+// Arguments are the IDs of mutants to measure instead of a sample; their results are printed. The
+// same command resumes an interrupted measurement, or prints a finished one again, unless the code
+// has changed.
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"flag"
@@ -95,8 +97,12 @@ func runExperiment() error {
 		return err
 	}
 	e.line.Clear()
+	if flag.NArg() > 0 {
+		return writeResults(os.Stdout, results)
+	}
 	printReport(os.Stdout, results, harmless, len(all), e.tests)
-	name := fmt.Sprintf("%s/sample-%d-%s.jsonl", reportsDir, e.number, e.strategy)
+	var text bytes.Buffer
+	name := strings.Replace(e.journal.file.Name(), "journal-", fmt.Sprintf("sample-%d-%s-", e.number, e.strategy), 1)
 	fmt.Println("see", name, "for each mutant")
-	return writeResults(name, results)
+	return errors.Join(writeResults(&text, results), os.WriteFile(name, text.Bytes(), 0o644))
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -61,7 +60,7 @@ func share(count, of int) string {
 }
 
 // printReport prints the shares of all mutants, and of the harmful ones by package and by kind. A
-// mutant is harmful unless the simulator has missed it and it is labelled harmless. tested says that
+// mutant is harmful unless the search has missed it and it is labelled harmless. tested says that
 // the survivors' unit tests have run.
 func printReport(out io.Writer, results []result, harmless map[string]bool, population int, tested bool) {
 	rows, unlabelled := map[string]tally{}, 0
@@ -112,14 +111,13 @@ func printReport(out io.Writer, results []result, harmless map[string]bool, popu
 }
 
 // writeResults writes a JSON object for each mutant, one on each line.
-func writeResults(name string, results []result) error {
-	var text bytes.Buffer
-	e := json.NewEncoder(&text)
+func writeResults(out io.Writer, results []result) error {
+	e := json.NewEncoder(out)
 	e.SetEscapeHTML(false)
 	for _, r := range results {
 		if err := e.Encode(r); err != nil {
 			return err
 		}
 	}
-	return os.WriteFile(name, text.Bytes(), 0o644)
+	return nil
 }

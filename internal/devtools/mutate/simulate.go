@@ -79,7 +79,8 @@ func (e *experiment) runAllHealthy(ctx context.Context) ([]healthyRun, error) {
 	defer pool.Close()
 	err := e.forEach(ctx, "healthy seeds", e.workers, len(runs), func(ctx context.Context, i int) (err error) {
 		runs[i], err = once(e.journal, fmt.Sprint("run ", i), func() (healthyRun, error) {
-			return e.runHealthy(ctx, pool, fleet.Task{Seed: uint64(e.number*seedsPerSample + i), Profile: plan.Profiles[0]})
+			seed := uint64(e.number*seedsPerSample + i)
+			return e.runHealthy(ctx, pool, fleet.Task{Seed: seed, Profile: plan.Profiles[0]})
 		})
 		return err
 	})
@@ -134,7 +135,13 @@ func (e *experiment) searchFor(ctx context.Context, number int, runs []healthyRu
 		r, err := pool.RunSeed(ctx, h.Task)
 		if ctx.Err() != nil {
 			return s, ctx.Err()
-		} else if err != nil { // the worker has not survived the initialization of its packages
+		} else if err != nil {
+			// The worker has not started. That is the mutant's doing only if a healthy one does.
+			control := e.newPool(1, 0)
+			_, err = control.RunSeed(ctx, h.Task)
+			if control.Close(); err != nil {
+				return s, err
+			}
 			r.Failure = &fleet.Failure{Kind: fleet.Crash}
 		}
 		s.Ran, spent = s.Ran+1, spent+r.CPU

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -17,6 +18,16 @@ const testScript = `ulimit -t 120 && exec "$0" -test.short -test.failfast -test.
 
 // failedTest matches the name of the first failed test, or the timeout, in the output of tests.
 var failedTest = regexp.MustCompile(`(?m)^--- FAIL: (\S+)|^panic: test (timed out)`)
+
+// hashOfTests identifies a package's tests, so that a journal has no results of earlier ones.
+func hashOfTests(dir string) (sum string) {
+	files, _ := filepath.Glob(dir + "/*_test.go")
+	for _, file := range files {
+		text, _ := os.ReadFile(file) // the build reports an unreadable file
+		sum = hash(sum, string(text))
+	}
+	return sum
+}
 
 // testRunner returns a function that runs the short tests of a package with a mutant, and returns
 // the name of a test that fails, or "". Its first call builds the tests, and requires that they
