@@ -56,6 +56,8 @@ var (
 	// chartPattern matches the comment, the image, and the next table.
 	chartPattern  = regexp.MustCompile(`(?m)^<!-- chart(?:, one scale)?: (.+) -->\n!\[(.+)\]\((.+)\)\n(?s:.*?)((?:^\|.*\n)+)`)
 	numberPattern = regexp.MustCompile(`^[0-9][0-9,.]*`)
+	// intervalPattern matches the confidence interval after a share, which would not fit.
+	intervalPattern = regexp.MustCompile(`% \(.*\)`)
 )
 
 // parse returns the charts that a page asks for.
@@ -78,7 +80,8 @@ func parse(page string) ([]barChart, error) {
 				if err != nil {
 					return nil, fmt.Errorf("%s: %q in the row %q is not a number", c.file, row[column], g.label)
 				}
-				g.bars = append(g.bars, bar{value, row[column]})
+				text := intervalPattern.ReplaceAllString(row[column], "%")
+				g.bars = append(g.bars, bar{value, text})
 			}
 			c.groups = append(c.groups, g)
 		}
