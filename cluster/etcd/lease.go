@@ -181,6 +181,7 @@ func (s leaseService) LeaseTimeToLive(ctx context.Context,
 		if err := s.node.MayUse(ctx, uint64(q.ID), false); err != nil {
 			return nil, err
 		}
+		// As in etcd, this is not atomic: a revocation in progress has detached only some keys.
 		out.Keys = m.LeaseKeys(uint64(q.ID), nil, math.MaxInt)
 		// Check each key's permission too, because a key may have been attached since MayUse
 		// checked the lease.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -133,14 +134,30 @@ func (c *Call) checkTimeToLive(q *pb.LeaseTimeToLiveRequest, r *pb.LeaseTimeToLi
 	if r.TTL < least || r.TTL >= r.GrantedTTL {
 		return fmt.Sprintf("%d of %d s remain, and by the log at least %d", r.TTL, r.GrantedTTL, least)
 	}
-	found := !q.Keys && len(r.Keys) == 0
-	for at := r.Header.Revision; at <= c.Revision() && q.Keys && !found; at++ {
-		found = slices.EqualFunc(r.Keys, c.attachedKeys(q.ID, at), bytes.Equal)
-	}
-	if !found {
+	if !q.Keys && len(r.Keys) > 0 || q.Keys && !c.mayList(q.ID, r.Header.Revision, r.Keys) {
 		return fmt.Sprintf("lease %d has the keys %q at no revision from %d on", q.ID, r.Keys, r.Header.Revision)
 	}
 	return cmp.Or(c.checkPresence(q.ID, true), c.checkGrantedTTL(q.ID, r.GrantedTTL))
+}
+
+// mayList reports whether keys is a valid list of a lease's keys from a revision on: it is sorted,
+// has each key that stayed attached, and none that never was. As in etcd, the list is not atomic. A
+// revocation in progress, for example, has detached only some keys.
+func (c *Call) mayList(id, from int64, keys [][]byte) bool {
+	revisions := map[string]int64{} // at how many a key was attached
+	for at := from; at <= c.Revision(); at++ {
+		for _, key := range c.attachedKeys(id, at) {
+			revisions[string(key)]++
+		}
+	}
+	for _, key := range keys {
+		if revisions[string(key)] == 0 {
+			return false
+		}
+		delete(revisions, string(key))
+	}
+	return slices.IsSortedFunc(keys, bytes.Compare) &&
+		!slices.Contains(slices.Collect(maps.Values(revisions)), c.Revision()-from+1)
 }
 
 func (h History) attachedKeys(id, revision int64) (keys [][]byte) {
