@@ -207,9 +207,11 @@ func (p *process) open() error {
 	case created && !p.needsDirectory:
 		return fs.ErrNotExist
 	}
-	p.needsDirectory, p.halfMoved = false, false
+	p.halfMoved = false
 	p.dataLost = p.dataLost && p.w.founding.isFounded() // before that, there was nothing to lose
 	p.store, err = storage.Open(volume{p.disk.mem, p}, dataDir, p.storageOptions())
+	// If an earlier start has failed at the creation's last sync, only Open makes it durable.
+	p.needsDirectory = p.needsDirectory && !created && (p.disk.powerLost || isInjected(err))
 	return err
 }
 
