@@ -35,7 +35,7 @@ const (
 	// EventSnapshotSent (Peer, Failed) says that sending a snapshot to the peer has ended.
 	EventSnapshotSent
 	// EventUnreachable (Peer) says that a message to the peer was dropped. If the event's field
-	// Failed is set, the peer's process has exited.
+	// Failed is set, the peer's process has exited; with Peer 0, no other node can be the leader.
 	EventUnreachable
 	// EventDiskReserve says that free disk space fell below the reserve, if the event's field
 	// Failed is set, and otherwise that it is above the reserve again.

@@ -12,6 +12,7 @@ const campaignStaggerTicks = 2
 // campaign one after the other, in the order of their ids, except that slow nodes come last. A
 // false report costs at most one election. With LeaseReads this does nothing, because the followers
 // have promised to wait for the leader lease.
+// If peer is 0, a follower that has no leader campaigns.
 func (n *Node) onPeerExited(peer uint64) {
 	voters := n.conf.GetVoters()
 	if n.config.LeaseReads || n.role.State != Follower || n.role.Leader != peer ||

@@ -67,7 +67,8 @@ type Node struct {
 }
 
 // New returns a node that continues from the state that its driver recovered. The first Steps apply
-// the committed entries after the snapshot. New returns an error if the configuration or the
+// the committed entries after the snapshot. If those are many, New applies them itself, so no other
+// goroutine may use the machine until it returns. New returns an error if the configuration or the
 // recovered state is invalid.
 func New(c Config, r Recovered) (*Node, error) {
 	c = c.WithDefaults()
@@ -101,10 +102,14 @@ func New(c Config, r Recovered) (*Node, error) {
 	n.leaderLease.driftMax = c.LeaseDriftNanos
 	n.role = Role{Term: n.term}
 	n.machine.AnswerTxns(c.ID, c.Epoch)
-	if n.raw, err = raft.NewRawNode(c.raftConfig(log, r.Snapshot.Index)); err != nil {
+	n.recoverEvidence(&r.Record)
+	r.Entries = nil // so that the replay frees them
+	if err := n.replay(r.Progress); err != nil {
+		return nil, err
+	}
+	if n.raw, err = raft.NewRawNode(c.raftConfig(log, n.machine.Applied())); err != nil {
 		return nil, fmt.Errorf("cluster: %w", err)
 	}
-	n.recoverEvidence(&r.Record)
 	return n, nil
 }
 

@@ -29,6 +29,9 @@ type Recovered struct {
 	Restarted bool
 	// Record is the last result of Node.Record that was saved, or empty.
 	Record crosscheck.Record
+	// Progress is called after each entry that New applies, with the bytes of those so far and of
+	// all. An error ends New. Progress may be nil.
+	Progress func(bytes, total int64) error
 }
 
 // bootstrap advances a founding node without a snapshot to FoundingIndex and FoundingTerm.

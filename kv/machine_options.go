@@ -1,6 +1,9 @@
 package kv
 
-import "github.com/lockstepdb/lockstep/internal/lib/knobs"
+import (
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+	"github.com/lockstepdb/lockstep/internal/lib/tasks"
+)
 
 // These are the highest values that the options may have. A snapshot is validated against these
 // bounds instead of the configured options, so that lowering an option does not make existing data
@@ -46,6 +49,8 @@ type Options struct {
 	RebuildDeletesMin    int
 	// Knobs lowers internal limits, for the simulator. It is nil in production.
 	Knobs *knobs.Set
+	// Tasks lets a Restorer and Machine.Replay use other CPUs. If it is nil, they use none.
+	Tasks tasks.Runner
 }
 
 // WithDefaults returns the options with zero fields replaced by their defaults.

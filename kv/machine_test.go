@@ -232,7 +232,7 @@ func TestUnknownKindsAreInvalidAndNotEncoded(t *testing.T) {
 
 func TestOptions(t *testing.T) {
 	require.NoError(t, Options{}.Validate())
-	require.Equal(t, Options{128, 1024, 1 << 20, 4096, 1024, 0.5, 512, 256, nil}, Options{}.WithDefaults())
+	require.Equal(t, Options{128, 1024, 1 << 20, 4096, 1024, 0.5, 512, 256, nil, nil}, Options{}.WithDefaults())
 	require.Equal(t, Options{}.WithDefaults(), newMachine(t, Options{}).Options())
 	for option, o := range map[string]Options{
 		"Shards":               {Shards: 3},

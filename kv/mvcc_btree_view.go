@@ -26,6 +26,7 @@ const pinNothing = math.MaxUint64
 // is 0. Until closeView, the history keeps the versions that the read needs even if they are
 // compacted, up to retainedBytesMax. With the revision pinNothing it keeps none.
 func (s *store) openView(revision uint64) *view {
+	s.completeIndex()
 	tree := &s.btree
 	tree.mu.Lock()
 	defer tree.mu.Unlock()

@@ -47,8 +47,8 @@ func (c *cellPool) allocate(oldestView uint64) uint32 {
 		return number
 	}
 	if p := c.load(); int(c.next) == len(p)*cellsPerPage {
-		p = append(p, new([cellsPerPage]cell)) // readers of the old slice don't see the new page
-		c.pages.Store(&p)
+		// Readers of the old slice don't see the new page. &p would allocate at every call.
+		c.pages.Store(new(append(p, new([cellsPerPage]cell))))
 	}
 	c.next = max(c.next, 1) // number 0 means no cell
 	c.next++

@@ -80,6 +80,7 @@ func (s *store) nextDeleteBatch() int {
 // allows. It returns their last versions, in the array of the empty slice removed. Unlike removeAt,
 // it needs no hash table, and searches the B-tree only once for each leaf.
 func (s *store) removeCells(numbers []uint32, revision uint64, d *deferredDelete, removed []*version) []*version {
+	s.completeIndex()
 	pages := s.cells.load()
 	for _, number := range numbers {
 		removed = append(removed, pages.at(number).Load())

@@ -49,6 +49,8 @@ type store struct {
 	segments          []historySegment // summary of the uncompacted history, oldest first
 	historyBytes      uint64           // sum of the segments' bytes
 	restoringRevision uint64           // revision that restoreWrite is replaying
+	// unindexedFrom is the first cell number whose key the B-tree lacks, or 0; see deferIndex.
+	unindexedFrom uint32
 	// unsegmentedBytes is the size of the replaced versions that no element of segments counts yet.
 	unsegmentedBytes uint64
 	// retainedBytes is the size of the history, including compacted writes that are not trimmed
@@ -66,6 +68,7 @@ type store struct {
 	snapshot     *Snapshot
 	sparseShards []int32 // shards that wait for a rebuild
 	defrag       defragmenter
+	drafts       drafts // for the log entry or snapshot chunk in progress
 	meter        meter
 	options      Options
 	knobs        knobs.Set
@@ -134,6 +137,7 @@ func (s *store) each(visit func(*version)) {
 // end means no upper bound. It sees the uncommitted writes of the current transaction. visit must
 // not write. Writer only.
 func (s *store) ascend(from, end []byte, visit func(*version) bool) {
+	s.completeIndex()
 	it := iterator{view: &view{pages: s.cells.load(), root: s.btree.root}, skipDeleted: true}
 	it.seek(from, &s.meter)
 	var buffer [prefetchKeys]*version
@@ -180,7 +184,9 @@ func (s *store) putAt(at *keyLocation, key, value []byte, lease, revision uint64
 	case at.newest != nil:
 		s.btree.mu.Lock()
 		s.replace(at, now)
-		s.btree.markLive(key, at.cellID)
+		if s.isIndexed(at.cellID) {
+			s.btree.markLive(key, at.cellID)
+		}
 		s.meter.chargeSearch(key)
 		s.btree.historyEnd = s.history.end
 		s.btree.mu.Unlock()
@@ -202,7 +208,7 @@ func (s *store) nextVersion(h versionHeader, old *version, key, value []byte) *v
 		return old.share(h)
 	}
 	s.meter.charge(len(key) + len(value))
-	return newVersion(h, key, value)
+	return s.drafts.newVersion(h, key, value)
 }
 
 // moveToLease detaches a key from one lease and attaches it to another. An id of 0 means no lease.
@@ -216,7 +222,7 @@ func (s *store) moveToLease(at *keyLocation, key []byte, from, to uint64) {
 // restoreItem adds a new key with the given metadata to a store that is being restored.
 func (s *store) restoreItem(h versionHeader, key, value []byte) {
 	at := s.find(key, xxhash.Sum64(key))
-	v := newVersion(h, key, value)
+	v := s.drafts.newVersion(h, key, value)
 	s.keys++
 	s.dataBytes += v.dataBytes()
 	at.cellID = s.cells.allocate(s.btree.oldestView()) // without a lock: there are no readers yet
@@ -270,7 +276,9 @@ func (s *store) create(at *keyLocation, now *version) {
 func (s *store) insert(at *keyLocation, v *version) {
 	at.cellID = s.cells.allocate(s.btree.oldestView())
 	s.cells.at(at.cellID).Store(v)
-	s.btree.insert(v.key(), at.cellID)
+	if s.isIndexed(at.cellID) {
+		s.btree.insert(v.key(), at.cellID)
+	}
 }
 
 // release drops all data. Readers find nothing afterwards.
@@ -288,7 +296,7 @@ func (s *store) release() {
 	s.cells.pages.Store(nil)
 	s.history.blocks.Store(nil)
 	s.deferred.Store(nil)
-	s.snapshot, s.defrag = nil, defragmenter{}
+	s.snapshot, s.defrag, s.drafts = nil, defragmenter{}, drafts{}
 }
 
 // remove deletes a key at a revision that the caller commits later. It returns the deleted version,
@@ -310,7 +318,9 @@ func (s *store) removeAt(at *keyLocation, revision uint64) {
 	s.dataBytes -= at.newest.dataBytes()
 	s.btree.mu.Lock()
 	s.replace(at, now)
-	s.btree.markDeleted(key, []uint32{at.cellID})
+	if s.isIndexed(at.cellID) {
+		s.btree.markDeleted(key, []uint32{at.cellID})
+	}
 	s.btree.historyEnd = s.history.end
 	s.btree.mu.Unlock()
 	s.meter.chargeSearch(key)
@@ -391,7 +401,11 @@ func (s *store) purgeTombstone(deleted *version) {
 	s.shards[at.shard].remove(at.tag, at.cellID)
 	s.meter.chargeSearch(key)
 	s.btree.mu.Lock()
-	s.btree.remove(key, at.cellID)
+	if s.isIndexed(at.cellID) {
+		s.btree.remove(key, at.cellID)
+	} else {
+		s.cells.at(at.cellID).Store(nil)
+	}
 	s.cells.free.push(at.cellID, s.btree.generation)
 	oldest := s.btree.oldestView()
 	s.btree.mu.Unlock()

@@ -76,6 +76,25 @@ func allocateVersion(h versionHeader, keyBytes, valueBytes int) *version {
 	return v
 }
 
+// complete gives a draft its header, if it was allocated for these lengths and has room for the
+// lease. It reports whether it did. It is the only change to a version, and precedes its first use.
+func (v *version) complete(h versionHeader, keyBytes, valueBytes int) bool {
+	if v.keyBytes() != keyBytes || v.valueBytes() != valueBytes || h.lease != 0 && v.numberAndValue&leasedFlag == 0 {
+		return false
+	}
+	if v.setHeader(h, keyBytes, valueBytes); h.lease != 0 {
+		words := v.words()
+		words[len(words)-1] = h.lease
+	}
+	return true
+}
+
+// offsetIn returns where part begins in data. ok is false if part is empty or other memory.
+func offsetIn(data, part []byte) (offset int, ok bool) {
+	distance := uintptr(unsafe.Pointer(unsafe.SliceData(part))) - uintptr(unsafe.Pointer(unsafe.SliceData(data)))
+	return int(distance), len(part) > 0 && distance < uintptr(len(data))
+}
+
 // share returns a new version with header h that refers to the key and value of v.
 func (v *version) share(h versionHeader) *version {
 	s := &sharedVersion{owner: v.owner(), leaseID: h.lease}

@@ -11,8 +11,8 @@ import (
 )
 
 // Restorer builds a Machine from the chunks of a snapshot. It is not safe for concurrent use. It
-// needs memory for the machine plus one value, and never allocates for a declared length before the
-// bytes have arrived.
+// needs memory for the machine plus one value and readAheadTasks chunks, and never allocates for a
+// declared length before the bytes have arrived.
 type Restorer struct {
 	machine *Machine
 	meta    Meta
@@ -35,7 +35,8 @@ type Restorer struct {
 	itemData  uint64
 	checkOnly bool // validate only, and keep no keys
 	// upcoming is scratch space for prefetch. Only its keys are set.
-	upcoming [prefetchCommands]Command
+	upcoming  [prefetchCommands]Command
+	readAhead snapshotReadAhead
 
 	// The remaining fields hold an item or write whose value continues in the next chunk.
 	partial      versionHeader
@@ -78,21 +79,28 @@ func NewChecker(o Options) (*Restorer, error) {
 }
 
 // Add processes the next chunk, and does not keep it. An error is a *SnapshotError with the chunk's
-// number and the offset; the Restorer is unusable after it.
+// number and the offset; the Restorer is unusable after it. With Options.Tasks, the error of a
+// chunk may come from a later call, or from Finish.
 func (r *Restorer) Add(chunk []byte) error {
-	if r.err != nil {
-		return r.err
-	}
-	c := cursor{data: chunk}
-	r.err = r.add(&c)
-	if r.err == nil {
-		r.chunks++
-		r.bytes += uint64(len(chunk))
-		r.hash.Write(chunk)
-	} else {
-		r.machine = nil
+	switch {
+	case r.err != nil:
+	case r.checkOnly || r.machine.options.Tasks == nil:
+		r.restoreChunk(chunk)
+	default:
+		r.enqueue(chunk)
 	}
 	return r.err
+}
+
+// restoreChunk adds a chunk to the machine, or sets r.err.
+func (r *Restorer) restoreChunk(chunk []byte) {
+	if r.err = r.add(&cursor{data: chunk}); r.err != nil {
+		r.machine = nil
+		return
+	}
+	r.chunks++
+	r.bytes += uint64(len(chunk))
+	r.hash.Write(chunk)
 }
 
 // errorAt returns a *SnapshotError for an offset in the current chunk.
@@ -143,6 +151,9 @@ func (r *Restorer) add(c *cursor) error {
 			err = r.errorAt(c.at, "%s", why)
 		}
 	case itemsChunk, writesChunk:
+		if kind == writesChunk && r.machine.unindexedFrom == 0 {
+			r.machine.deferIndex() // unlike the items, the writes are not in key order
+		}
 		err = r.addItems(c, kind)
 	default:
 		err = r.addTrailer(c)
@@ -359,6 +370,7 @@ func (r *Restorer) addTrailer(c *cursor) error {
 // Finish returns the restored machine, or an error if the snapshot is incomplete or damaged. It
 // never returns a partial state. The Restorer is unusable afterwards.
 func (r *Restorer) Finish() (*Machine, Meta, error) {
+	r.restoreQueued(0)
 	if r.err == nil && r.lastKind != trailerChunk {
 		r.err = r.errorAt(0, "cut off: no trailer")
 	}
@@ -366,10 +378,12 @@ func (r *Restorer) Finish() (*Machine, Meta, error) {
 		return nil, Meta{}, r.err
 	}
 	m := r.machine
+	m.drafts, r.readAhead = drafts{}, snapshotReadAhead{}
 	r.machine, r.err = nil, r.errorAt(0, "restorer was finished")
 	if r.checkOnly {
 		return nil, r.meta, nil
 	}
+	m.resumeIndex()
 	m.applied.Store(r.meta.Index)
 	m.revision.Store(r.header.revision)
 	m.history.publish(r.header.revision)

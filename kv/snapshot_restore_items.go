@@ -29,10 +29,8 @@ func (r *Restorer) addItems(c *cursor, kind chunkKind) error {
 func (r *Restorer) prefetch(c cursor, headBytes int) {
 	n := 0
 	for ; n < len(r.upcoming) && len(c.rest()) >= headBytes; n++ {
-		keyBytes, valueBytes := c.u32(), c.u32()
-		c.take(headBytes - 8)
-		c.lease(&keyBytes)
-		r.upcoming[n].Key = c.take(int(keyBytes))
+		var valueBytes uint32
+		r.upcoming[n].Key, valueBytes, _ = c.skimHead(headBytes)
 		if valueBytes != deletedLength {
 			c.take(min(int(valueBytes&math.MaxInt32), len(c.rest())))
 		}

@@ -475,7 +475,7 @@ func FuzzRestorer(f *testing.F) {
 		if right {
 			fixChecksums(chunks)
 		}
-		m, meta, err := restoreAll(Options{Shards: 2}, chunks)
+		m, meta, err := restoreAll(Options{Shards: 2, Tasks: goroutines{}}, chunks)
 		if err != nil {
 			require.Nil(t, m)
 			return
@@ -515,7 +515,7 @@ func survivesForged(t *testing.T, good [][]byte, tries int) {
 			copy(chunk[at:], bytes.Repeat([]byte{0xff}, 1+random.IntN(8)))
 		}
 		fixChecksums(chunks)
-		m, _, err := restoreAll(Options{Shards: 1}, chunks)
+		m, _, err := restoreAll(Options{Shards: 1, Tasks: goroutines{}}, chunks)
 		if err != nil {
 			continue
 		}

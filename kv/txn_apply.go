@@ -187,6 +187,7 @@ func (m *Machine) removeRange(op *txnOp) (done bool) {
 	}
 	var cells [deleteBatchKeys]uint32
 	var versions [deleteBatchKeys]*version
+	m.completeIndex()
 	index := view{pages: m.cells.load(), root: m.btree.root}
 	r, left := &m.txn, int(index.count(&s, &m.meter))
 	if r.deferred == nil {

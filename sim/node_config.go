@@ -6,6 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+	"github.com/lockstepdb/lockstep/internal/lib/tasks"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -13,11 +14,11 @@ import (
 // machineOptions returns the options of a state machine that belongs to no node.
 func (w *World) machineOptions() kv.Options {
 	if w.hasUserClients() { // with the limits of a real node
-		return kv.Options{Shards: 4, Knobs: &w.plan.Node.Knobs}
+		return kv.Options{Shards: 4, Knobs: &w.plan.Node.Knobs, Tasks: tasks.Sequential{}}
 	}
 	return kv.Options{Shards: 4, SessionsMax: w.plan.Node.SessionsMax,
 		SessionWindow: cmp.Or(w.plan.Node.SessionWindow, 64), KeyBytesMax: plan.KeyBytesMax,
-		ValueBytesMax: plan.ValueBytesMax, Knobs: &w.plan.Node.Knobs,
+		ValueBytesMax: plan.ValueBytesMax, Knobs: &w.plan.Node.Knobs, Tasks: tasks.Sequential{},
 		RebuildOperationsMin: w.plan.Node.RebuildDeletes, RebuildDeletesMin: w.plan.Node.RebuildDeletes}
 }
 

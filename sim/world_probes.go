@@ -109,6 +109,8 @@ var (
 		"a snapshot replaced entries that may have held a waiting request")
 	probeSnapshotStart = newProbe("started from a snapshot",
 		"a node came back with a snapshot's state")
+	probeReplayed = newProbe("log replayed at the start",
+		"a node applied a long log in bulk before it took part in Raft")
 	probeBackupRestored = newProbe("backup restored",
 		"a backup was made and restored")
 	probeBackupRefused = newProbe("backup refused",

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"go.etcd.io/raft/v3"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/host/internal/config"
@@ -410,6 +411,7 @@ func (h *Host) startNode(forming context.Context) error {
 	// Recover on another goroutine, so that a stop does not wait for a long recovery or a hanging
 	// disk.
 	var node *cluster.Node
+	began := h.Now()
 	recovered := make(chan error, 1)
 	h.goroutines.Go(func() {
 		var err error
@@ -433,6 +435,11 @@ func (h *Host) startNode(forming context.Context) error {
 	l.publishStatus(h.Now(), true)
 	h.watches.setMachine(h.Machine())
 	h.queue.open(l.tryTurn)
+	if h.Now()-began > election && len(h.Status().Membership.Members) == 1 {
+		// The only member need not wait for a leader. The wait also lets peers that know better
+		// object to its directory, and they have had that time during the recovery.
+		h.queue.pushEvent(cluster.Event{Kind: cluster.EventUnreachable, Peer: raft.None, Failed: true})
+	}
 	h.running.Store(true)
 	h.goroutines.Go(func() { h.writer.run(h.ctx) })
 	h.goroutines.Go(func() { l.run(h.ctx) })

@@ -52,6 +52,7 @@ func machineOptions(c *Config) kv.Options {
 		Shards: c.KV.Shards, KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax),
 		SessionsMax: c.KV.SessionsMax, SessionWindow: c.KV.SessionWindow, RebuildSparseRatio: c.KV.RebuildSparseRatio,
 		RebuildOperationsMin: c.KV.RebuildOperationsMin, RebuildDeletesMin: c.KV.RebuildDeletesMin,
+		Tasks: goroutineRunner{},
 	}
 }
 

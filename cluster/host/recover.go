@@ -48,7 +48,7 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 func storeOptions(c *Config) storage.Options {
 	o := storage.Options{
 		SegmentBytes: int64(c.Storage.SegmentBytes), DiskReserveBytes: int64(c.Storage.DiskReserve),
-		SnapshotsKept: c.Storage.SnapshotsKept, TailBytes: int64(c.Raft.TailBytes),
+		SnapshotsKept: c.Storage.SnapshotsKept, TailBytes: int64(c.Raft.TailBytes), Tasks: goroutineRunner{},
 	}
 	if o.TailBytes == 0 {
 		// During startup, the entries before the snapshot that are kept for slow followers are in
@@ -93,10 +93,8 @@ func (h *Host) recover() (*cluster.Node, error) {
 	for _, text := range read.SnapshotsRejected {
 		h.log.Warn("snapshot passed over", "reason", text)
 	}
-	h.log.Info("recovered", "epoch", read.Epoch, "term", read.HardState.Term, "snapshot", read.Snapshot.Index,
-		"entries", len(read.Entries), "commit", read.HardState.Commit, "tail-cut-bytes", read.TailCutBytes,
-		"keys", r.Machine.Stats().Keys, "took", time.Since(began).Round(time.Millisecond))
-	h.machine.Store(r.Machine)
+	entries := len(read.Entries)
+	read.Entries = nil // the node frees those that it has applied
 	h.identity.setMembership(r.Membership)
 	c := h.nodeConfig(read.Epoch)
 	if c.FoundersVersion, err = h.store.FoundersVersion(); err != nil {
@@ -105,7 +103,23 @@ func (h *Host) recover() (*cluster.Node, error) {
 	if c.FoundingVersion, err = h.store.FoundingVersion(); err != nil {
 		return nil, err
 	}
-	return cluster.New(c, r)
+	logged := time.Now()
+	r.Progress = func(bytes, total int64) error {
+		if time.Since(logged) >= progressInterval {
+			logged = time.Now()
+			h.log.Info("replaying the log", "bytes", bytes, "of-bytes", total)
+		}
+		return h.ctx.Err()
+	}
+	node, err := cluster.New(c, r)
+	if err != nil {
+		return nil, err
+	}
+	h.log.Info("recovered", "epoch", read.Epoch, "term", read.HardState.Term, "snapshot", read.Snapshot.Index,
+		"entries", entries, "commit", read.HardState.Commit, "tail-cut-bytes", read.TailCutBytes,
+		"keys", node.Machine().Stats().Keys, "took", time.Since(began).Round(time.Millisecond))
+	h.machine.Store(node.Machine())
+	return node, nil
 }
 
 // withRecoveryAdvice adds instructions for the operator to an error about files that a replacement

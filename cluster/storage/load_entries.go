@@ -1,8 +1,10 @@
 package storage
 
 import (
+	"cmp"
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/internal/lib/tasks"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -26,6 +28,9 @@ const (
 	dataBlockBytes = 64 << 10
 	// ownedEntriesMax is how many entry structs share an allocation.
 	ownedEntriesMax = 64
+	// loadTasks is the number of parts in which the entries are loaded, each with one open file.
+	// Most of that time goes into page faults, which CPUs handle in parallel.
+	loadTasks = 4
 )
 
 // entrySpans locates all entries of the log, in order and without a gap.
@@ -76,26 +81,47 @@ func (s entrySpans) firstToLoad(index uint64, bytes int64) uint64 {
 // loadEntries reads the entries that Recover returns: all above the snapshot, and up to TailBytes
 // of those at or below it.
 func (r *recovery) loadEntries() ([]*raftpb.Entry, error) {
-	var l entryLoader
-	l.from = r.spans.firstToLoad(r.snapshot.Index, r.options.TailBytes)
-	for _, sp := range r.spans {
-		if sp.last >= l.from {
-			l.bytes += sp.end - sp.from
+	from := r.spans.firstToLoad(r.snapshot.Index, r.options.TailBytes)
+	spans := r.spans
+	for len(spans) > 0 && spans[0].last < from {
+		spans = spans[1:]
+	}
+	runner := cmp.Or[tasks.Runner](r.options.Tasks, tasks.Sequential{})
+	var loaders [loadTasks]entryLoader
+	var errs [loadTasks]error
+	var waits [loadTasks]func()
+	for i := range loaders {
+		part := spans[i*len(spans)/loadTasks : (i+1)*len(spans)/loadTasks]
+		loaders[i].from = from
+		waits[i] = runner.Start(func() { errs[i] = r.loadSpans(&loaders[i], part) })
+	}
+	var entries []*raftpb.Entry
+	for i, wait := range waits {
+		wait()
+		entries = append(entries, loaders[i].entries...)
+	}
+	if err := cmp.Or(errs[:]...); err != nil {
+		return nil, err
+	}
+	last := r.state.last.index
+	if n := len(entries); n > 0 && (entries[n-1].GetIndex() != last || entries[0].GetIndex() != last-uint64(n-1)) ||
+		n == 0 && r.state.last != r.state.base && last > r.snapshot.Index {
+		panic(fmt.Sprintf("storage: %d entries were loaded, the last one should be %d", n, last))
+	}
+	return entries, nil
+}
+
+// loadSpans is a task that loads consecutive spans. It writes only to l.
+func (r *recovery) loadSpans(l *entryLoader, spans entrySpans) error {
+	for _, sp := range spans {
+		l.bytes += sp.end - sp.from
+	}
+	for _, sp := range spans {
+		if err := r.loadSpan(l, sp); err != nil {
+			return err
 		}
 	}
-	for _, sp := range r.spans {
-		if sp.last < l.from {
-			continue
-		}
-		if err := r.loadSpan(&l, sp); err != nil {
-			return nil, err
-		}
-	}
-	if n := len(l.entries); n > 0 && l.entries[n-1].GetIndex() != r.state.last.index ||
-		n == 0 && r.state.last != r.state.base && r.state.last.index > r.snapshot.Index {
-		panic(fmt.Sprintf("storage: %d entries were loaded, the last one should be %d", n, r.state.last.index))
-	}
-	return l.entries, nil
+	return nil
 }
 
 func (r *recovery) loadSpan(l *entryLoader, sp entrySpan) error {
@@ -105,7 +131,7 @@ func (r *recovery) loadSpan(l *entryLoader, sp entrySpan) error {
 		return &FailedError{Op: "open", File: seg.path, Err: err}
 	}
 	defer f.Close()
-	s := r.newScanner(f, seg)
+	s := r.newScanner(f, seg, &l.buffer)
 	s.buffer.size = min(s.buffer.size, sp.end) // do not read ahead into the next span
 	end, reason, err := s.visitFrames(sp.from, sp.end, func(_ int64, _ frameHeader, d decodedRecord) string {
 		return l.add(d, sp)
@@ -122,6 +148,7 @@ type entryLoader struct {
 	from    uint64
 	bytes   int64 // size of the frames that are not loaded yet
 	entries []*raftpb.Entry
+	buffer  readBuffer
 	// owned is the unused rest of the last allocated array of entry structs.
 	owned []ownedEntry
 	// block is the unused rest of the last buffer that was allocated for the data of small entries.

@@ -42,7 +42,7 @@ type recovery struct {
 	state          logState
 	tail           tornTail
 	spans          entrySpans
-	buffer         readBuffer // shared by all scanners
+	buffer         readBuffer // for the scan of the segments
 
 	recorded  endRecord
 	recordErr error // why the directory has no valid end record
@@ -156,7 +156,7 @@ func (r *recovery) replaySegment(i int) error {
 		return &FailedError{Op: "open", File: seg.path, Err: err}
 	}
 	defer f.Close()
-	s := r.newScanner(f, seg)
+	s := r.newScanner(f, seg, &r.buffer)
 	r.lastHasContent = false
 	visit := func(off int64, h frameHeader, d decodedRecord) string { return r.applyFrame(i, off, h, d) }
 	if i+1 < len(r.chain) {
@@ -166,13 +166,11 @@ func (r *recovery) replaySegment(i int) error {
 	return err
 }
 
-// newScanner returns a scanner for seg. It reuses the buffer of the previous scanner, which must be
+// newScanner returns a scanner for seg. It reuses the memory of b, whose previous scanner must be
 // finished.
-func (r *recovery) newScanner(f vfs.File, seg *segment) *segmentScanner {
-	r.buffer = readBuffer{
-		file: f, name: seg.path, size: seg.bytes, buf: r.buffer.buf[:0], readAhead: r.options.Knobs.LogReadBytes,
-	}
-	return &segmentScanner{seg: seg, buffer: &r.buffer}
+func (r *recovery) newScanner(f vfs.File, seg *segment, b *readBuffer) *segmentScanner {
+	*b = readBuffer{file: f, name: seg.path, size: seg.bytes, buf: b.buf[:0], readAhead: r.options.Knobs.LogReadBytes}
+	return &segmentScanner{seg: seg, buffer: b}
 }
 
 // applyCheckpoint verifies that a segment's checkpoint matches the state after the earlier

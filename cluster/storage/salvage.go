@@ -148,7 +148,7 @@ func (s *salvage) readSegment(i int) error {
 		s.restart(c.last)
 	}
 	s.addCommit(c.hard.Commit)
-	scanner := s.newScanner(f, seg)
+	scanner := s.newScanner(f, seg, &s.buffer)
 	for off, report := int64(segmentFirstFrame), int64(0); off < seg.bytes; {
 		if off >= report {
 			// Segments have about the same size, which is close enough for an estimate.

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+	"github.com/lockstepdb/lockstep/internal/lib/tasks"
 )
 
 // The names of the files and subdirectories in a data directory.
@@ -41,6 +42,8 @@ type Options struct {
 	TailBytes int64
 	// Knobs lowers internal limits, for the simulator. It is zero in production.
 	Knobs knobs.Set
+	// Tasks lets Recover read the log's entries on several CPUs; default: one after the other.
+	Tasks tasks.Runner
 }
 
 // WithDefaults returns o with zero fields replaced by their defaults.

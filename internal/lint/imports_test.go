@@ -147,7 +147,8 @@ func TestSimNeverImportsTheRealDriver(t *testing.T) {
 // pure are the packages whose results depend on their inputs alone.
 var pure = []string{
 	"kv", "cluster", "cluster/client/policy", "cluster/replica", "cluster/storage", "cluster/watch",
-	"internal/kvconvert", "internal/lib/crosscheck", "internal/lib/knobs", "internal/lib/manual", "internal/lib/wire",
+	"internal/kvconvert", "internal/lib/crosscheck", "internal/lib/knobs", "internal/lib/manual", "internal/lib/tasks",
+	"internal/lib/wire",
 	"internal/peering", "sim/plan",
 }
 
