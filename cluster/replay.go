@@ -21,7 +21,6 @@ func (n *Node) replay(progress func(bytes, total int64) error) (err error) {
 	if total < replayChunksMin*int64(n.knobs.SnapshotChunkBytes.Or(kv.ChunkBytes)) {
 		return nil
 	}
-	tail, _ := n.tailBounds()
 	n.machine.Replay(func(index uint64) ([]byte, bool) {
 		if index > last {
 			return nil, false
@@ -31,6 +30,7 @@ func (n *Node) replay(progress func(bytes, total int64) error) (err error) {
 		e := entry(index)
 		n.applies.term, n.applies.ackedIndex = e.GetTerm(), index
 		n.snapshots.since.add(e)
+		tail, _ := n.tailBounds()
 		n.log.trim(index, tail.entries, tail.bytes)
 		if bytes += int64(len(e.GetData())); progress != nil {
 			err = progress(bytes, total)

@@ -11,8 +11,13 @@ import (
 // order of keys.
 
 // deferIndex keeps the keys in cells that were never used out of the B-tree, until resumeIndex. No
-// other goroutine may use the store until then.
-func (s *store) deferIndex() { s.unindexedFrom = max(s.cells.next, 1) }
+// other goroutine may use the store until then. It does nothing while a snapshot has a view of the
+// tree, which btree.load would change.
+func (s *store) deferIndex() {
+	if len(s.btree.views) == 0 {
+		s.unindexedFrom = max(s.cells.next, 1)
+	}
+}
 
 // resumeIndex completes the B-tree, and lets every later write update it.
 func (s *store) resumeIndex() {

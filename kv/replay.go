@@ -13,7 +13,7 @@ import (
 //
 // entry returns the data of each index in turn, or false at the end. applied is called after each
 // entry, and returns false to stop. Replay also stops before an entry for which Apply would return
-// an error.
+// an error. Both functions may only read the machine's counters, such as DataBytes.
 func (m *Machine) Replay(entry func(index uint64) (data []byte, ok bool), applied func(index uint64) bool) {
 	m.deferIndex()
 	defer m.resumeIndex()

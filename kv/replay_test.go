@@ -102,6 +102,16 @@ func TestReplayStopsWhenAskedAndBeforeADamagedEntry(t *testing.T) {
 	require.EqualValues(t, 4, m.Revision())
 }
 
+func TestReplayLeavesASnapshotInProgressAlone(t *testing.T) {
+	m := newMachine(t, Options{})
+	applyAll(t, m, put("a", "1"))
+	want := snapshotOf(m, "")
+	frozen := m.Freeze(Meta{Index: m.Applied(), Term: 9})
+	replayAll(m, [][]byte{nil, AppendBatch(nil, BatchID{}, []*Command{put("b", "2")})})
+	require.Equal(t, 1, frozen.view.root.leaf.liveKeys())
+	require.Equal(t, want, chunksOf(frozen))
+}
+
 // Without this test, drafts that are never found would only cost time.
 func TestAPutCompletesItsDraft(t *testing.T) {
 	commands := []*Command{

@@ -81,8 +81,11 @@ type Host struct {
 	watches   *watchDispatcher
 
 	machine atomic.Pointer[kv.Machine]
-	status  atomic.Pointer[cluster.Status]
-	running atomic.Bool // the event loop has started
+	// snapshotVersion is the state version of the recovered snapshot, for handshakes during the
+	// replay of the log.
+	snapshotVersion atomic.Uint64
+	status          atomic.Pointer[cluster.Status]
+	running         atomic.Bool // the event loop has started
 	// record is nil until the node exists. contradicted, of capacity 1, asks to save it at once.
 	record       atomic.Pointer[crosscheck.Record]
 	contradicted chan struct{}
@@ -411,11 +414,11 @@ func (h *Host) startNode(forming context.Context) error {
 	// Recover on another goroutine, so that a stop does not wait for a long recovery or a hanging
 	// disk.
 	var node *cluster.Node
-	began := h.Now()
+	var replay time.Duration
 	recovered := make(chan error, 1)
 	h.goroutines.Go(func() {
 		var err error
-		node, err = h.recover()
+		node, replay, err = h.recover()
 		recovered <- err
 	})
 	select {
@@ -435,9 +438,9 @@ func (h *Host) startNode(forming context.Context) error {
 	l.publishStatus(h.Now(), true)
 	h.watches.setMachine(h.Machine())
 	h.queue.open(l.tryTurn)
-	if h.Now()-began > election && len(h.Status().Membership.Members) == 1 {
+	if int64(replay) > election/2 && len(h.Status().Membership.Members) == 1 {
 		// The only member need not wait for a leader. The wait also lets peers that know better
-		// object to its directory, and they have had that time during the recovery.
+		// object to its directory, and they have had that time during the replay.
 		h.queue.pushEvent(cluster.Event{Kind: cluster.EventUnreachable, Peer: raft.None, Failed: true})
 	}
 	h.running.Store(true)

@@ -71,12 +71,13 @@ func newDirectoryIdentity(c *Config) (storage.Identity, error) {
 	return id, err
 }
 
-// recover reads the log and the newest snapshot and builds the node from them.
-func (h *Host) recover() (*cluster.Node, error) {
+// recover reads the log and the newest snapshot and builds the node from them. replay is how long
+// that took after the node knew its members.
+func (h *Host) recover() (node *cluster.Node, replay time.Duration, err error) {
 	began := time.Now()
 	r, read, err := peering.Recover(h.store, machineOptions(&h.config), h.readSnapshot)
 	if err != nil {
-		return nil, h.withRecoveryAdvice(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
+		return nil, 0, h.withRecoveryAdvice(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
 	}
 	if r.Record, err = h.store.LoadRecord(); err != nil {
 		h.log.Warn("the record of the peers' progress is lost: they report it again", "error", err.Error())
@@ -87,7 +88,7 @@ func (h *Host) recover() (*cluster.Node, error) {
 	}
 	if id.Join && !read.Restarted {
 		if err := h.identity.recordStart(); err != nil {
-			return nil, err
+			return nil, 0, err
 		}
 	}
 	for _, text := range read.SnapshotsRejected {
@@ -95,15 +96,16 @@ func (h *Host) recover() (*cluster.Node, error) {
 	}
 	entries := len(read.Entries)
 	read.Entries = nil // the node frees those that it has applied
+	h.snapshotVersion.Store(r.Machine.Version())
 	h.identity.setMembership(r.Membership)
 	c := h.nodeConfig(read.Epoch)
 	if c.FoundersVersion, err = h.store.FoundersVersion(); err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	if c.FoundingVersion, err = h.store.FoundingVersion(); err != nil {
-		return nil, err
+		return nil, 0, err
 	}
-	logged := time.Now()
+	replayBegan, logged := time.Now(), time.Now()
 	r.Progress = func(bytes, total int64) error {
 		if time.Since(logged) >= progressInterval {
 			logged = time.Now()
@@ -111,15 +113,14 @@ func (h *Host) recover() (*cluster.Node, error) {
 		}
 		return h.ctx.Err()
 	}
-	node, err := cluster.New(c, r)
-	if err != nil {
-		return nil, err
+	if node, err = cluster.New(c, r); err != nil {
+		return nil, 0, err
 	}
 	h.log.Info("recovered", "epoch", read.Epoch, "term", read.HardState.Term, "snapshot", read.Snapshot.Index,
 		"entries", entries, "commit", read.HardState.Commit, "tail-cut-bytes", read.TailCutBytes,
 		"keys", node.Machine().Stats().Keys, "took", time.Since(began).Round(time.Millisecond))
 	h.machine.Store(node.Machine())
-	return node, nil
+	return node, time.Since(replayBegan), nil
 }
 
 // withRecoveryAdvice adds instructions for the operator to an error about files that a replacement

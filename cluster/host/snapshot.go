@@ -301,6 +301,9 @@ func (h *Host) readSnapshot(r *storage.SnapshotReader) (*kv.Machine, kv.Meta, er
 			logged = time.Now()
 			h.log.Info("loading a snapshot", "index", mark.Index, "bytes", bytes, "of-bytes", r.Bytes())
 		}
+		if err := h.ctx.Err(); err != nil {
+			return nil, err
+		}
 		return r.Next()
 	})
 	if err != nil {

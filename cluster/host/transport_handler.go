@@ -20,7 +20,7 @@ var _ transport.Handler = transportHandler{}
 
 // Hello returns this node's handshake message.
 func (p transportHandler) Hello(target uint64) transport.Hello {
-	h := p.identity.hello(target, p.Machine().Version())
+	h := p.identity.hello(target, max(p.snapshotVersion.Load(), p.Machine().Version()))
 	h.Attach(p.record.Load(), target)
 	h.Etcd = p.etcdAddresses()[p.config.Node]
 	return h
