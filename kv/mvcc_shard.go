@@ -30,6 +30,15 @@ func (s *shard) insert(tag, number uint32) {
 	s.peak = max(s.peak, s.table.count)
 }
 
+// load is insert for a store without readers.
+func (s *shard) load(tag, number uint32) {
+	if s.table.isFull() {
+		s.table.index = s.table.resized(s.table.count + 1)
+	}
+	s.table.insert(tag, number)
+	s.peak = max(s.peak, s.table.count)
+}
+
 func (s *shard) remove(tag, number uint32) {
 	s.mu.Lock()
 	s.table.remove(tag, number)

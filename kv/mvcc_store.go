@@ -228,7 +228,7 @@ func (s *store) restoreItem(h versionHeader, key, value []byte) {
 	at.cellID = s.cells.allocate(s.btree.oldestView()) // without a lock: there are no readers yet
 	s.cells.at(at.cellID).Store(v)
 	s.btree.load(v.key(), at.cellID)
-	s.shards[at.shard].insert(at.tag, at.cellID)
+	s.shards[at.shard].load(at.tag, at.cellID)
 	if h.lease != 0 {
 		s.leases.moveKey(key, at.cellID, 0, h.lease)
 	}
@@ -259,6 +259,13 @@ func (s *store) appendHistory(now, was *version) {
 // create adds a key, with the given first version. The key must not be in the hash table or the
 // B-tree, not even as a tombstone.
 func (s *store) create(at *keyLocation, now *version) {
+	if s.unindexedFrom != 0 { // there are no readers, so no lock is needed
+		s.appendHistory(now, neverExisted)
+		s.btree.historyEnd = s.history.end
+		s.insert(at, now)
+		s.shards[at.shard].load(at.tag, at.cellID)
+		return
+	}
 	s.btree.mu.Lock()
 	s.appendHistory(now, neverExisted)
 	s.btree.historyEnd = s.history.end
