@@ -132,9 +132,11 @@ cover: ## measure how much of the code the quick Go tests run
 ##@ Measure
 
 # ARGS="--workload b --workers 16". The first four rows and the flags are those of the README's picture.
+# Without ARGS, a run of HTTP at a fixed rate follows.
 bench: build ## measure throughput and latency; includes etcd after `make peers` (3 min)
 	@if [ ! -x bin/peers/etcd ]; then echo "etcd is not built and left out; make peers builds it" >&2; fi
 	@bin/lockstep bench compare lockstep-grpc lockstep-etcd $$(if [ -x bin/peers/etcd ]; then echo etcd-leader etcd; fi) lockstep-stream lockstep-http noop-grpc --keys 20000 --for 2s --warmup 500ms $(ARGS)
+	@$(if $(ARGS),true,echo; bin/lockstep bench run lockstep-http --workload mixed --keys 10000 --rate 3000 --for 5s --out reports/bench-open)
 
 # ARGS="lockstep-grpc etcd --rounds 5 --kill-max 1s"
 failover: build ## measure how long writes wait when the leader stops or is killed

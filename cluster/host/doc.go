@@ -26,6 +26,7 @@
 //   - Each snapshot has a goroutine (snapshot.go). At any time one may be written, several sent,
 //     and one received.
 //   - The watch dispatcher (watch.go) sends applied changes to watchers.
+//   - Short tasks (tasks.go) help to load a snapshot or the log.
 //
 // The configuration is defined in internal/config, and options.go translates it for the other
 // packages.
