@@ -9,7 +9,7 @@ import (
 // takes part in Raft. Steps apply a shorter one within some tens of milliseconds.
 const replayChunksMin = 4
 
-// replay applies a long recovered log at once, which is several times faster than in Steps; see
+// replay applies a long recovered log at once, which is about twice as fast as in Steps; see
 // kv.Machine.Replay. It ends at the commit index, or before the first membership change, which
 // needs raft. Steps apply the rest. progress may be nil; see Recovered.Progress.
 func (n *Node) replay(progress func(bytes, total int64) error) (err error) {

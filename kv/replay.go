@@ -8,7 +8,7 @@ import (
 )
 
 // Replay applies the entries after Applied as Apply would, and discards their results. It is
-// several times faster, because it builds the B-tree in bulk and reads ahead on other CPUs. No
+// faster than Apply, because it builds the B-tree in bulk and reads ahead on other CPUs. No
 // other goroutine may use the machine meanwhile.
 //
 // entry returns the data of each index in turn, or false at the end. applied is called after each

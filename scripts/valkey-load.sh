@@ -5,7 +5,7 @@
 # Usage: scripts/valkey-load.sh [KEYS]
 set -euo pipefail
 keys=${1:-3000000}
-if ! [[ $keys =~ ^[1-9][0-9]*$ ]] || ! command -v valkey-server valkey-cli >/dev/null; then
+if (($# > 1)) || ! [[ $keys =~ ^[1-9][0-9]*$ ]] || ! hash valkey-server valkey-cli 2>/dev/null; then
 	echo "usage: $0 [KEYS], with valkey-server and valkey-cli in the PATH" >&2
 	exit 2
 fi
