@@ -10,7 +10,7 @@ if (($# > 1)) || ! [[ $keys =~ ^[1-9][0-9]*$ ]] || ! hash valkey-server valkey-c
 	exit 2
 fi
 dir=$(mktemp -d)
-trap 'kill -9 "${server:-}" 2>/dev/null || true; wait 2>/dev/null; rm -rf "$dir"' EXIT
+trap 'exec 2>/dev/null; kill -9 "${server:-}" || true; wait; rm -rf "$dir"' EXIT
 
 start() {
 	: >"$dir/log"
