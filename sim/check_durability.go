@@ -124,9 +124,9 @@ func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 		c.w.probe(probeAppliedLost)
 	}
 	v.commit, v.applied, v.term = 0, r.Snapshot.Index, r.HardState.Term
-	if applied := r.Machine.Applied(); applied > max(v.applied, cluster.FoundingIndex) {
+	if m := r.Machine; m != nil && m.Applied() > max(v.applied, cluster.FoundingIndex) {
 		c.w.probe(probeReplayed)
-		v.applied = applied
+		v.applied = m.Applied()
 	}
 	if v.ackedIndex > cluster.FoundingIndex || p.join { // no entry is stored for the founding index
 		c.checkAckedEntries(p, v, max(r.Snapshot.Index, v.last()), ackedChain)
