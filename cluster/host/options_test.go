@@ -67,8 +67,8 @@ func TestTheStoreTakesWhatValidationLetsThrough(t *testing.T) {
 			})
 		}
 	}
-	// kv.data-bytes-max is no option of the store, and the option Knobs is only for the simulator.
-	require.Len(t, tried, reflect.TypeFor[kv.Options]().NumField(), "an option of the store has no setting")
+	// kv.data-bytes-max is no option of the store, and the options Knobs and Tasks are no settings.
+	require.Len(t, tried, reflect.TypeFor[kv.Options]().NumField()-1, "an option of the store has no setting")
 }
 
 // Settings that behave the same are recorded as the same text.
