@@ -69,7 +69,8 @@ func (s *store) size() int64 { return s.dataBytes + int64(s.retainedBytes) }
 // keep the originals alive.
 func (s *store) defragment(steps int) (more bool) {
 	d := &s.defrag
-	if !d.active && !d.beginIfDue(s.size(), &s.knobs) {
+	// The B-tree has no leaf yet if all keys were deleted during the load that created them.
+	if s.btree.root == (child{}) || !d.active && !d.beginIfDue(s.size(), &s.knobs) {
 		return false
 	}
 	for d.active && steps > 0 {

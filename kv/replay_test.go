@@ -54,6 +54,7 @@ func TestReplayAndReadAheadReachTheStateOfApply(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		o := Options{Shards: 2, Knobs: &knobs.Set{
 			SnapshotChunkBytes: 256, LeafKeys: 3, BranchChildren: 6, DeleteBatchKeys: 2, FloorBytes: 1,
+			DefragGainBytes: 1, DefragStableCalls: 1,
 		}}
 		want, err := New(o)
 		require.NoError(t, err)
@@ -87,6 +88,9 @@ func TestReplayAndReadAheadReachTheStateOfApply(t *testing.T) {
 		checkStore(t, &got.store)
 		require.Equal(t, want.StateHash(), got.StateHash())
 		require.Equal(t, snapshotOf(want, ""), snapshotOf(got, ""))
+		for got.Maintain(10) {
+		}
+		checkStore(t, &got.store)
 	})
 }
 
@@ -110,6 +114,16 @@ func TestReplayLeavesASnapshotInProgressAlone(t *testing.T) {
 	replayAll(m, [][]byte{nil, AppendBatch(nil, BatchID{}, []*Command{put("b", "2")})})
 	require.Equal(t, 1, frozen.view.root.leaf.liveKeys())
 	require.Equal(t, want, chunksOf(frozen))
+}
+
+func TestMaintenanceAfterAReplayThatLeavesNoKey(t *testing.T) {
+	m := newMachine(t, Options{Knobs: &knobs.Set{DefragGainBytes: 1, DefragStableCalls: 1}})
+	replayAll(m, [][]byte{AppendBatch(nil, BatchID{}, []*Command{put("a", "1"), remove("a")})})
+	for range 3 {
+		require.False(t, m.Maintain(10))
+	}
+	applyAll(t, m, put("a", "2"))
+	checkStore(t, &m.store)
 }
 
 // Without this test, drafts that are never found would only cost time.
