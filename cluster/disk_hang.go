@@ -49,17 +49,19 @@ func (n *Node) probeDisk() {
 	}
 }
 
-// probeDiskDuringSnapshot tests the disk if this node is a leader that is sending a snapshot and
-// has written nothing for an election timeout. If the disk hangs, followers would wait for the
-// snapshot indefinitely. And if every commit needs those followers, no other write would reveal the
-// hang.
+// probeDiskDuringSnapshot tests the disk if this node is a leader that is sending a snapshot, or
+// writing one that a follower needs, and has written nothing to its log for an election timeout. If
+// the disk hangs, followers would wait for the snapshot indefinitely. And if every commit needs
+// those followers, no other write would reveal the hang.
 func (n *Node) probeDiskDuringSnapshot() {
 	if !n.isLeader() || n.clock.ticks-n.appends.since < uint64(n.config.ElectionTicks) {
 		return
 	}
 	sends := false
+	first, _ := n.log.FirstIndex()
 	n.raw.WithProgress(func(_ uint64, _ raft.ProgressType, pr tracker.Progress) {
-		sends = sends || pr.State == tracker.StateSnapshot && pr.RecentActive
+		waits := pr.State == tracker.StateSnapshot || pr.Next < first && n.snapshots.saving != nil
+		sends = sends || waits && pr.RecentActive
 	})
 	if sends {
 		n.probeDisk()
