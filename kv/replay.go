@@ -29,7 +29,7 @@ func (m *Machine) Replay(entry func(index uint64) (data []byte, ok bool), applie
 			if _, results, err = m.Apply(m.Applied()+1, m.drafts.input, results[:0]); err != nil {
 				return
 			}
-			// Nobody calls Maintain meanwhile, so free the old versions here.
+			// Maintain does not run meanwhile, so free the old versions here.
 			m.createTombstones()
 			m.trimHistory(math.MaxInt)
 			if !applied(m.Applied()) {

@@ -3,7 +3,7 @@
 // on its only thread. No result may depend on that.
 package tasks
 
-// Runner runs tasks. Until wait has returned, a task shares only memory that nobody writes.
+// Runner runs tasks. Until wait has returned, a task shares only memory that is not written.
 type Runner interface {
 	// Start returns a function that returns once the task has run. It is called at most once, and
 	// the task may never run without that call.
