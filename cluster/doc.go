@@ -43,6 +43,27 @@
 //   - Every queue has a named bound in Config. At the bound a request is refused before it has any
 //     effect.
 //
+// Raft keeps and modifies the messages that it is given, so each delivery needs its own copy.
+//
+// # Rejected alternatives
+//
+//   - One batch in flight instead of two: it gained nothing measurable, and writes between distant
+//     sites would wait for a second round trip.
+//   - Forwarding reads from a follower with a slow disk: that needs a path for each kind of read,
+//     loads the leader, and leaves watches waiting. The follower applies without its disk instead.
+//     Its reads still wait for up to three syncs after a change of leader or members, or a lost
+//     append.
+//   - Finding slow links by the transport's pings: the simulator does not run them, and they are
+//     too rare to show packet loss.
+//   - Queueing puts under memory pressure: keep-alives would wait with them.
+//   - Finding outdated directories by counting starts or segments: restarts in isolation raise such
+//     a counter. A hash of the entire log would cost every write, and two nodes rarely have it for
+//     the same index. Samples have checksums because a node that forgot a term can lead it again.
+//   - A field for the node's number in each member: a leader hint or a handshake could then not be
+//     read without a current membership.
+//   - One format version that all nodes must share: each upgrade would stop the cluster. A setting
+//     for the version could differ between nodes.
+//
 // # Files
 //
 //	node, event, effects, config, status*  the Node and its interface

@@ -33,7 +33,7 @@ func (e *LostEntriesError) Error() string {
 	}
 	return fmt.Sprintf("cluster: node %d %s: its disk lost data that was synced, or the directory is an earlier "+
 		"copy. Keep every data directory. If the other nodes have a leader and report no diverged logs, run "+
-		"`lockstep member replace %[1]d`; see "+manual.URL+"operations.md#a-contradiction",
+		"`lockstep member replace %[1]d`; see "+manual.URL+"recovery.md#a-contradiction",
 		NodeNumber(e.Node), proof)
 }
 

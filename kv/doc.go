@@ -49,6 +49,31 @@
 // The hash function, xxhash, has no secret seed. A client that chooses keys freely can make them
 // collide and slow one shard down, so a higher layer must limit the keys of untrusted clients.
 //
+// The history may use only half of the memory that the data leaves unused, because a snapshot
+// retains the history from its start while new writes may replace all of it. The memory budget has
+// its own command, so that it can't undo an operator's concurrent change of the limits. A key's
+// length is limited by the APIs and, from version 4 on, not by the state: lowering such a limit
+// would leave keys that no request can name.
+//
+// # Rejected alternatives
+//
+//   - Pointers from version to version: the garbage collector would have to follow them.
+//   - A persistent tree that is published after each entry: it is far slower.
+//   - Freezing the tables for a snapshot, with an overlay for new writes: that serves no ranges or
+//     transactions. Prefetching the B-tree's nodes: the second search costs what it saves.
+//   - For a large delete, allocating tombstones in blocks starts a garbage collection. Visiting no
+//     key needs sums in the index to keep the data size, and those cost every overwrite a search.
+//   - Storing the writes at the floor in snapshots: an older build would take them for history, and
+//     apply a transaction that the other nodes refuse.
+//   - Flattening the chunks that are nested in a snapshot file: it saves 16 bytes and a checksum
+//     for each 256 KiB, and the reader of the nested form would have to stay.
+//   - Deduplicating retries by time, or by conditional writes alone: a retried "must not exist"
+//     that fails does not show who created the key.
+//   - Revoking a key's private lease with a second command: two concurrent refreshes would delete
+//     the key. One command for many keep-alives: commands take only a twentieth of their CPU time.
+//   - Holding log time back while many leases expire: catching up would shorten the leases that
+//     were renewed meanwhile, and not catching up would make all leases expire late.
+//
 // # Files
 //
 //	machine*   Machine, its options and statistics, background maintenance, the state hash

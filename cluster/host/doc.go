@@ -31,6 +31,13 @@
 // The configuration is defined in internal/config, and options.go translates it for the other
 // packages.
 //
+// Most of the CPU time of a small write goes into system calls and into threads that wake each
+// other. So a goroutine processes an event as far as it can without waiting. These were rejected:
+//
+//   - Syncing within a turn, and GOMAXPROCS=1: a slow disk would delay heartbeats and reads.
+//   - Appending forwarded commands without encoding them again, profile-guided optimization, huge
+//     pages, and gRPC buffers that are not zeroed: each saves at most about 2% of the CPU time.
+//
 // # Startup
 //
 //  1. The sockets are bound, so that a port in use is an error before the directory is touched.
@@ -99,6 +106,17 @@
 // It also ends if the directory changes, and the next Host is then the node again.
 // Raft, the transport and the store use the directory's id. The configuration, certificates, log
 // lines and the servers use its cluster.NodeNumber.
+//
+// The leader accepts an applicant only on a connection that the leader has dialled, so a second
+// process with the same number can't displace a running member. The applicant holds the lock, so
+// the cluster agrees to no replacement that a second process or a read-only disk would prevent.
+//
+// # Restoring
+//
+// All founding nodes are restored from the same backup (restore.go). If one were restored and the
+// others joined it, the data would have one copy until the first had joined. A restored cluster
+// keeps its id for etcd's clients, since later members would need a new one in the replicated
+// state.
 //
 // # Guarantees
 //

@@ -144,7 +144,7 @@ func (e *damageError) Error() string {
 	if storage.IsLostEntries(e.cause) {
 		return fmt.Sprintf("%v. The node has recorded that this directory is outdated. Keep every data directory. If "+
 			"the other nodes have a leader and report no diverged logs, run `lockstep member replace %d`; see "+
-			manual.URL+"operations.md#a-contradiction; `lockstep backup FILE --data-dir %s` saves what is here",
+			manual.URL+"recovery.md#a-contradiction; `lockstep backup FILE --data-dir %s` saves what is here",
 			e.cause, e.node, e.dir)
 	}
 	return fmt.Sprintf("%v. Nothing was changed. Acknowledged writes may be missing here, so replace this node: "+

@@ -23,6 +23,8 @@
 //     an error that names it.
 //   - No key or value appears in a metric label, or in a log line at level info or above.
 //
+// The memory budgets rely on details of grpc-go. Read grpc_assumptions_test.go before upgrading it.
+//
 // # Packages below internal
 //
 //   - service has what all APIs share: Execute for writes, ReadBarrier for reads, the table of

@@ -25,6 +25,9 @@
 // their long-lived links write the same packets straight to the connection (direct.go). Both
 // protocols use the same port, and the first bytes select one (preface.go).
 //
+// gRPC costs each message three more wake-ups of goroutines. It is nevertheless the default,
+// because proxies, service meshes and debugging tools understand it.
+//
 // # Handshake
 //
 // The first frame in each direction is a Hello. It states the sender's cluster, node, instance and
@@ -35,7 +38,8 @@
 //
 // With a Keyring every link uses mutual TLS. The dialler sends nothing until the acceptor's
 // certificate has proved that it is the intended node. The acceptor refuses a Hello from a node
-// that the peer's certificate does not name.
+// that the peer's certificate does not name. No link falls back to plain text, since an attacker
+// who can break a connection could then force that.
 //
 // # Guarantees
 //
