@@ -60,7 +60,8 @@
 //   - Pointers from version to version: the garbage collector would have to follow them.
 //   - A persistent tree that is published after each entry: it is far slower.
 //   - Freezing the tables for a snapshot, with an overlay for new writes: that serves no ranges or
-//     transactions. Prefetching the B-tree's nodes: the second search costs what it saves.
+//     transactions.
+//   - Prefetching the B-tree's nodes: the second search costs what it saves.
 //   - For a large delete, allocating tombstones in blocks starts a garbage collection. Visiting no
 //     key needs sums in the index to keep the data size, and those cost every overwrite a search.
 //   - Storing the writes at the floor in snapshots: an older build would take them for history, and
@@ -70,7 +71,8 @@
 //   - Deduplicating retries by time, or by conditional writes alone: a retried "must not exist"
 //     that fails does not show who created the key.
 //   - Revoking a key's private lease with a second command: two concurrent refreshes would delete
-//     the key. One command for many keep-alives: commands take only a twentieth of their CPU time.
+//     the key.
+//   - One command for many keep-alives: commands take only a twentieth of their CPU time.
 //   - Holding log time back while many leases expire: catching up would shorten the leases that
 //     were renewed meanwhile, and not catching up would make all leases expire late.
 //
