@@ -16,6 +16,9 @@
 // locks are always searched (lock.go). Package model has the sequential specifications, package
 // explain reduces a violation to a minimal counterexample, and package report writes the result.
 //
+// The checker computes results without the code of Lockstep's store, on purpose, so that it does
+// not share its bugs.
+//
 // A verdict is never a guess: if the budget runs out or the context is cancelled, the verdict is
 // Undecided. Without Options.Time the same history always gets the same result, for any number of
 // workers.

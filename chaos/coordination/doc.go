@@ -12,6 +12,8 @@
 //   - The log shows when a lease's keys were deleted (lease.go), and which client held a lock
 //     at each fenced write (lock.go).
 //
+// Only the simulator tests watches with revisions above 1 MiB, and with explicit compactions.
+//
 // An overloaded machine can hide a violation, but cannot cause a false one. For an event that must
 // not happen early, time is measured from before the request was sent until after the effect was
 // seen. For an event that must not happen late, only the time counts in which a leader provably

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The commands of the walkthrough work as printed. Only the addresses of `make up` are replaced, by
-// those of the test's cluster.
+// The commands of the walkthrough work as printed. Only the addresses of `lockstep up` are
+// replaced, by those of the test's cluster.
 func TestWalkthroughCheckYourStore(t *testing.T) {
 	t.Parallel()
 	needs(t, "bash", "python3")
@@ -37,7 +37,7 @@ func TestWalkthroughCheckYourStore(t *testing.T) {
 	for _, step := range steps[1 : len(steps)-1] {
 		step.Run(t, shell(step.Script))
 	}
-	for _, report := range []string{"tiny.html", "cached.html", "report.html", "report.xml"} {
+	for _, report := range []string{"cached.html", "report.html", "report.xml"} {
 		require.FileExists(t, filepath.Join(dir, report))
 	}
 

@@ -3,7 +3,8 @@
 //
 // Start with Run, which measures one number of Kubernetes nodes. model.go has all rates and sizes,
 // apiserver.go the calls, watcher.go the verification of events, and result.go the verdict.
-// docs/benchmarks.md explains the model.
+// The sizes of the objects are assumptions. The history holds seconds of writes instead of minutes,
+// which keeps etcd's database and Lockstep's snapshots small.
 package kubeload
 
 import (

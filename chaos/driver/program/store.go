@@ -4,6 +4,11 @@
 // New runs the program once to learn the store's guarantees. Each client of the harness is then a
 // separate process of the program, which reads operations and writes their outcomes as lines in the
 // history format.
+//
+// A program that declares "status" also gets lines like {"event":"status","id":7,"node":1}, in a
+// process that was started with only that node's own address. It responds like this:
+//
+//	{"event":"status","id":7,"ready":true,"leads":false,"term":3,"commit":90,"applied":90}
 package program
 
 import (

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/bench/driver"
 	"github.com/lockstepdb/lockstep/bench/experiments"
+	"github.com/lockstepdb/lockstep/bench/workload"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
@@ -30,8 +31,10 @@ A SUBJECT is a way to use a store: [NAME=]DRIVER[@WHERE]. Without WHERE the comm
 running store, or what starts one: another lockstep binary, or the command for a node of another store, as for ` + "`lockstep chaos`" + `.
 A running store keeps the keys that are written. They are new, with a prefix that is printed first.
 
+Exit codes: 0 complete; 1 a store did not start, a node exited, or --check found a violation; 2 interrupted; 3 a bound was missed.
+
 Drivers:
-` + driverTable(),
+` + driversAndWorkloads(),
 	}
 	for _, sub := range measurements {
 		c.AddCommand(newMeasurementCommand(sub))
@@ -40,11 +43,15 @@ Drivers:
 	return c
 }
 
-func driverTable() string {
+func driversAndWorkloads() string {
 	var b strings.Builder
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	for _, d := range driver.Drivers {
 		fmt.Fprintf(t, "  %s\t%s\n", d.Name, d.Text)
+	}
+	fmt.Fprint(t, "\nWorkloads:\n")
+	for _, m := range workload.Mixes {
+		fmt.Fprintf(t, "  %s\t%s\n", m.Name, m.Text)
 	}
 	t.Flush()
 	return b.String()
@@ -142,7 +149,8 @@ overwrite the keys. A store that keeps the old values grows until its history re
 		Short: "Measure how soon watchers get changes, and what they cost others",
 		Args:  cli.Args(0, -1),
 		Long: `Measure three things of each store: writes per second alone, and with --others watchers of keys that are never written, in turns; at half
-of that rate the time from a write's acknowledgement until a watcher has it; and the time until all --watchers of one key have a write.`,
+of that rate the time from a write's acknowledgement until a watcher has it; and the time until all --watchers of one key have a write.
+If a watcher gets a write before its client gets the acknowledgement, the delay counts as 0.`,
 		Example: `  lockstep bench watch
   lockstep bench watch lockstep-grpc etcd --watchers 5000`,
 	}, {
@@ -161,6 +169,10 @@ no longer renewed, and the latency of writes is measured while all of them expir
 number of Kubernetes nodes. A number passes if the p99 of writes and that of watch events are below --p99, no watch is lost, and lists and
 compactions succeed. The number doubles until it fails; then the limit is narrowed down. A number that fails is tried twice.
 
+Each Kubernetes node renews a Lease every 10 s, and writes its status, a Pod seven times and five Events every 5 minutes. Use the result to
+compare stores, and not to plan a cluster: idle objects are left out, and lists and compactions are 60 times as frequent as in Kubernetes.
+A short --for can overstate the result, because a trial may fall between two of the store's snapshots.
+
 The benchmark compacts the store's history, so it refuses a running store that has keys of its own.
 
 It exits with code 3 if a store passes no trial. A search takes several minutes for each store.`,
@@ -174,7 +186,8 @@ It exits with code 3 if a store passes no trial. A search takes several minutes 
 		Long: `Send puts, gets and deletes at a fixed rate to each store, by default lockstep-grpc, and measure the latency of the puts. Each round has
 one undisturbed run, and one run for each long operation of --during. Another client performs that operation. It repeats a backup, a list
 of all keys or a compaction after each --pause; it deletes --deleted keys only once in a run. The figures cover the entire run, including
-the pauses. Puts that fail or are dropped count as the slowest.
+the pauses. Puts that fail or are dropped count as the slowest. Through etcd's API a list is one request, whereas Lockstep's own drivers
+read it in pages, so compare etcd with lockstep-etcd.
 
 A compaction discards the history of all keys. So for a store that is already running, you must name the operations with --during.`,
 		Example: `  lockstep bench stalls
@@ -186,7 +199,8 @@ A compaction discards the history of all keys. So for a store that is already ru
 		Args:  cli.Args(0, 1),
 		Long: `Fill a Lockstep cluster, and overwrite its keys until the history is full and a snapshot is due. Then measure a restart of all nodes, which
 has the longest log to apply; puts during a snapshot and without one; a follower that catches up from a snapshot; a backup; and a restore.
-Each step also reports its elections, and the highest memory and disk use of a node.
+Each step also reports its elections, and the highest memory and disk use of a node. The files may still be in the page cache at the
+restart, so a start after a reboot can take longer.
 
 The nodes have their default settings, and share the machine's memory equally. The command refuses a run that does not fit into memory or
 onto the disk of --out. It exits with code 1 if the number of keys or a sample of values differs after the restart or the restore.`,

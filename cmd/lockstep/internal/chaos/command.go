@@ -41,9 +41,15 @@ history of all operations. Watchers, leases and locks run next to the other clie
 The results are in DIR/TIME; DIR/last points to the newest.
 
 The faults are drawn from the seed and written to plan.yaml, which --plan repeats. --plan also accepts plans of the simulator.
+"lockstep chaos plan --help" lists the faults. A recovery lasts from a fault's end until a write is acknowledged and all nodes are ready.
 
-Exit codes: 0 every check passed; 1 one failed; 2 nothing was proved (the history is empty or incomplete, or no two operations were
-concurrent); 3 a recovery took longer than --recovery-max.`,
+With --driver kv-http, --claims declares further guarantees of the store, which the run then checks:
+  conditions  a write with "If-None-Match: *" gets 412 if the key exists, and one with "If-Match: *" if it does not
+  created     a PUT gets 201 if the key is new, and 200 if it existed
+  refusals    a request that gets 503 had no effect and never will
+
+Exit codes: 0 every check passed; 1 one failed; 2 nothing was proved (the history is empty, incomplete or undecided, or the run lacked
+a fault, an acknowledged write, concurrent operations, an expired lease or a write under a lock); 3 a recovery exceeded --recovery-max.`,
 		Example: `  lockstep chaos
   lockstep chaos --for 30m --nodes 5 --seed 7
   lockstep chaos --faults kill,pause,partition
@@ -226,7 +232,32 @@ func newPlanCommand() *cobra.Command {
 		Short: "Print the plan that a seed draws",
 		Args:  cli.Args(0, 0),
 		Long: `Print the faults that a seed draws, with their times and targets. You can edit the file, and run it with
-` + "`lockstep chaos --plan FILE`" + `.`,
+` + "`lockstep chaos --plan FILE`" + `.
+
+The groups of faults, and their kinds:
+  kill        crash, crash-minority, crash-all: kill -9; storm: repeatedly; reboot: connections get no response, as after a power loss
+  pause       pause: SIGSTOP
+  stop        stop: SIGTERM; rolling: all nodes restart in turn
+  partition   partition, isolate, one-way; ring: each node reaches only its neighbours; flap: a node is cut off repeatedly
+  loss        lose: packets are lost; needs --network namespaces
+  slow        slow, jitter: a fixed or random delay, which needs netem in namespaces; bandwidth; clog: links hold all data back
+  connection  client-cut: clients can't reach a node; client-dies; reset, half-open, slow-close
+  disk        disk-error: writes fail; disk-full; disk-low: free space falls to the node's reserve
+  slow-node   disk-slow, disk-hang: syncs are slow or block; starve: a node runs for only ppm millionths of each period
+  wipe        wipe: a node restarts without its data, and must replace itself
+  rot         rot: a byte changes in the log or snapshot of a stopped node
+  directory   damage-file: a file is missing, cut, zeroed, extended, older or foreign, as the field "part" says;
+              rewind: a node restarts from an old copy; swap-directory: an empty directory replaces that of a running node
+  clock       clock-ahead, clock-back: a node restarts with its monotonic clock shifted by "by"; long-pause, pause-all
+
+disk-slow and disk-hang need Linux 5.5. They do not slow a store that writes with O_DSYNC or io_uring, and they keep its start command
+from using sudo. Only the groups wipe, rot and directory may cause a node to be replaced.
+
+A cut link drops all data, or with "how: refuse" resets its connections. The group slow-node, and pause, slow, jitter, bandwidth and
+lose, accept these fields, which the simulator does not have:
+  count         the fault hits this many nodes
+  every, lasts  the fault starts once in each period "every", and is active for the time "lasts"
+  both_ways     lose also drops the packets that the node receives`,
 		Example: "  lockstep chaos plan --seed 7 > plan.yaml",
 		RunE: func(c *cobra.Command, _ []string) error {
 			if cli.WantsJSON(c) {

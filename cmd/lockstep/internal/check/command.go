@@ -35,7 +35,11 @@ The column TIER names the method that decided a key. They are tried in this orde
   zones    compares the times of writes and reads, if no value is written twice
   search   tries possible orders, until it has used up --budget
 
-Exit codes:
+Writes of unknown outcome make the search long in a history with transactions or ranges. If you know
+their revisions, list them in FILE.guess: {"4":2} means that the write invoked in line 4 took effect
+at revision 2. A guess is ignored unless it explains every result.
+
+Exit codes (1 takes precedence over 65, and 65 over 2):
   0   all histories are linearizable
   1   a history is not linearizable
   2   a history is undecided: the search reached its budget, or no operation is done
