@@ -26,13 +26,27 @@
 //   - [*UnknownError]: the write took effect once, or not at all, or may do so later. Read before
 //     you write again.
 //
-// Reads never have an unknown outcome.
+// Reads never have an unknown outcome. To settle that of a write in a session, wait until all
+// writes that began before it have returned, and make another write. Once that one is done, the
+// store rejects the unknown write, and a read shows the final outcome.
 //
 // # Sessions
 //
 // By default the client opens a session on its first write. The store applies each write of a
 // session at most once, so the client can repeat a write whose response was lost. Without sessions
 // (Config.DisableSessions) such a write has an unknown outcome at once.
+//
+// A session has at most 1,024 writes in progress, and further ones wait in the client. For a bulk
+// load, use one client for every 500 goroutines.
+//
+// # Connections
+//
+// The client connects directly to the nodes that the cluster reports, and ignores HTTPS_PROXY. To
+// keep it on a load balancer, let Config.Resolve always return that address.
+//
+// It leaves a follower that the cluster reports as slow. If over 1% of its calls are unusually
+// slow, it sends the same read to two nodes, and moves if the other is repeatedly much faster. A
+// move never makes an outcome unknown, and a watch misses no change.
 //
 // # Files
 //

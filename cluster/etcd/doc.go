@@ -21,4 +21,48 @@
 // exception: a call writes a key, and then watches the keys before it.
 //
 // The simulator runs all handlers, so their goroutines, timers and waits go through scheduler.go.
+//
+// # Rare differences from etcd
+//
+// docs/etcd.md has the common ones. Requests:
+//
+//   - Without a leader, a write waits for server.request-timeout and fails with "no leader". A call
+//     that requires a leader is refused after 1 s without one, and its open streams end after 2 s.
+//   - A learner serves all requests, and a follower ignores server.writes and
+//     server.follower-reads.
+//   - A request may have 4 MiB. Lease ids are positive, and a TTL is at most ten years.
+//   - A transaction may contain 64 others, 16 deep. If it writes, its compares may cover 50,000
+//     keys. Otherwise they may cover 2^24, and it may have 4,096 compares and operations.
+//   - A transaction is refused if it deletes and puts one key, has a negative lease id, or has a
+//     compare with an unknown target or result. If it has two faults, either may be reported.
+//   - A response with more than 512 keys for each MiB of memory-limit is read from the history
+//     while it is sent. If its revision is compacted meanwhile, the node closes the connection. A
+//     transaction that sorts or filters that many keys is refused.
+//   - A RangeStream may finish after its revision is compacted, and always sorts the entire range.
+//   - The permission to use a lease is checked before a write is proposed, not when it is applied.
+//   - Hashes differ from etcd's, and the database size excludes the history. Clients cannot raise
+//     alarms. A node without a quorum sends its own state as a snapshot, and logs a warning.
+//
+// Watches:
+//
+//   - Creating one needs a quorum. Progress notifications come every 5 to 10 s, and a progress
+//     request is answered once all watches of the stream have caught up.
+//   - A response has about 1 MiB, or one larger revision. A stream that is not read is ended.
+//   - A compacted watch is removed at once, so a request to cancel it gets no response.
+//   - A watch of one unchanged key resumes below the history, unless a client compacted past it.
+//   - Compacting a revision that was dropped automatically succeeds. So does a second compaction
+//     of one revision, if the node has loaded a snapshot since the first.
+//   - A watch from exactly the compacted revision fails if that revision replaced more than 8 MiB,
+//     or if the node has loaded a later snapshot. Its compact_revision is then the next revision.
+//   - Above server.rate-max, new watches and keep-alives on open streams are delayed. If more than
+//     512 wait, the stream ends with UNAVAILABLE.
+//
+// Locks and elections:
+//
+//   - A waiting call counts towards server.watchers-max. If it fails, the node deletes its key.
+//     The key can remain after UNAVAILABLE, a timeout, or without a quorum: the client must then
+//     call again with the same lease, which keeps its place, or revoke the lease.
+//   - A second call with the same lease writes the key again, and only the latest call deletes the
+//     key when it is cancelled. Campaign fails if its key was deleted while it waited.
+//   - Errors that call for a retry or a login keep their gRPC codes. etcd reports UNKNOWN.
 package etcd

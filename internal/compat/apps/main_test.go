@@ -1,7 +1,7 @@
 //go:build compat
 
 // Package apps runs unmodified programs that were written for etcd on three Lockstep nodes, and
-// kills nodes and programs meanwhile. "Programs" in docs/etcd.md describes the scenarios.
+// kills nodes and programs meanwhile. ../README.md describes the scenarios.
 package apps
 
 import (

@@ -25,7 +25,7 @@ const commandTimeout = 2 * time.Minute
 const (
 	same    = "same output as etcd"
 	works   = "works as with etcd"
-	differs = "works, [in its own way](#operations)"
+	differs = "works, [in its own way](../../docs/etcd.md#what-differs)"
 	refused = "refused, with what to do instead"
 	notRun  = "not run: a benchmark of a minute, or no request"
 )

@@ -26,7 +26,7 @@ var (
 	etcdBinary     = flag.String("etcd", "bin/peers/etcd", "the binary of etcd")
 	etcdctlBinary  = flag.String("etcdctl", "bin/peers/etcdctl", "the binary of etcdctl")
 	lockstepBinary = flag.String("lockstep", "bin/lockstep", "the binary of Lockstep")
-	docs           = flag.String("docs", "docs/etcd.md", "a page that must hold the table")
+	docs           = flag.String("docs", "internal/compat/README.md", "a page that must hold the table")
 	examplesModule = flag.String("module", "internal/compat/etcd", "the Go module in which clientv3's examples are built")
 	only           = flag.String("only", "", "run one part: etcdctl, recipes, one, three, gateway or examples")
 	seed           = flag.Uint64("seed", 1, "what the random requests are made from")

@@ -1,6 +1,5 @@
 // Package kube tests that Kubernetes runs on Lockstep. The tests that start Kubernetes have the
-// build tag "compat", and a make target each; "Tests with Kubernetes" in docs/etcd.md describes
-// them.
+// build tag "compat", and a make target each; ../README.md describes them.
 //
 // It imports no Kubernetes package, because those take a quarter of an hour to compile. The module
 // in ./kubernetes pins the versions of the programs that it starts.

@@ -190,7 +190,7 @@ func (r *runbook) copyToAll(name string) {
 	r.run(1, "for other in ../machine-[2-9]; do cp -R "+name+" $other; done")
 }
 
-// moveIn follows the sections "Cut over" and "Monitor". The caller stops and starts the writers.
+// moveIn follows the sections "Cut over" and "Monitor and back up", except for the writers' steps.
 func (r *runbook) moveIn() {
 	r.follow("**2. Save a snapshot")
 	r.stopStore()

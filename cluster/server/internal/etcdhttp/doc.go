@@ -7,4 +7,14 @@
 //
 // grpc-gateway, which etcd uses, is a gRPC client inside the server. It would hold each message
 // completely and outside the budgets, and hide the client's address and certificate.
+//
+// # Differences from etcd's gateway
+//
+//   - A streaming call starts when the request's body, which may have several messages, is
+//     complete. A watch with a wrong token gets 401, instead of 200 and a canceled watch.
+//   - A client certificate identifies its caller. X-HTTP-Method-Override and X-Forwarded-* are
+//     ignored. server.allowed-hosts also applies with TLS, and responds with 403 instead of 421.
+//   - HTTP/2 needs TLS and a client that also offers HTTP/1.1; other HTTP/2 requests get 415. One
+//     connection carries either gRPC or other requests, so a proxy must separate the two.
+//   - /debug is not served. Go's profiles are on the admin address.
 package etcdhttp

@@ -6,6 +6,9 @@
 // serve the node under any path. They create elements and text nodes and never parse markup, which
 // the page's policy enforces.
 //
+// A page of the tree costs at most one request for each row, however many keys the store has. The
+// list of changes shows samples above about 700 changes or 2 MiB a second, and marks the gaps.
+//
 // # The scripts
 //
 // The scripts in the directory page are joined into one, and share a scope with the helpers of

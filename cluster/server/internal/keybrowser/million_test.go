@@ -13,7 +13,7 @@ import (
 
 var million = flag.Bool("million", false, "measure the tree with a million keys")
 
-// TestMillionKeys prints what the first page of the tree costs; see docs/key-browser.md.
+// TestMillionKeys prints what the first page of the tree costs.
 func TestMillionKeys(t *testing.T) {
 	if !*million {
 		t.Skip("it writes three million keys: pass -million to run it")

@@ -38,6 +38,8 @@ key is deleted. Keys get new revisions. Keys that had a lease when they were lis
 since they were meant to expire.
 
 The import is not one transaction. If it stops, it reports what was done, and you can run it again.
+It can't detect input that ends early between two lines, so use 'set -o pipefail' in a pipe. The
+input is copied to $TMPDIR first.
 
 Exit codes: 1 the keys don't fit, or the import stopped; 2 it stopped, and the outcome of some
 writes is unknown; 65 the input is bad; 69 the cluster is unavailable, and nothing was changed.`,

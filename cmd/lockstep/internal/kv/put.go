@@ -22,7 +22,8 @@ func newPut() *cobra.Command {
 		Use:   "put KEY [VALUE]",
 		Short: "Write a key",
 		Args:  cli.Args(1, 2),
-		Long:  "Write a key. VALUE is taken from the argument, from stdin if it is -, or from --file.",
+		Long: `Write a key, and print its new revision. VALUE is taken from the argument, from stdin if it is -,
+or from --file. Without --ttl or --lease, the key leaves its lease and becomes permanent.`,
 		Example: `  lockstep kv put greeting hello
   lockstep kv put photo --file photo.jpg
   date | lockstep kv put now -

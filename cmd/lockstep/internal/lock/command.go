@@ -33,7 +33,8 @@ Clients get the lock in the order in which they came, and continue to wait throu
 When the holder crashes, the next one has the lock after the TTL.
 
 The command runs as it would under flock: with this terminal, these descriptors and this process
-group. Signals such as SIGTERM are forwarded to it. Its background processes end with it.
+group. Signals such as SIGTERM are forwarded to it. Its background processes are terminated when it
+exits, so a script must wait for them. Only a daemon with its own session keeps running.
 
 The lock is lost if no node responds for the TTL, or if its key is deleted. Then the command and
 all its descendants get SIGTERM, and SIGKILL after the grace time. Another client may have the
@@ -41,7 +42,12 @@ lock by then. A command that must not overlap with the next one sends ` + config
 with each request, and what it protects refuses lower revisions than it has seen. See
 ` + manual.URL + `locks.md
 
-With --json, events go to stderr: stdout is the command's.
+A second process, lock-keeper, holds the lock. If it is killed or stopped, the lock expires while
+the command's processes may still run. On macOS it can miss a descendant whose parent exits quickly,
+and 'killall lockstep' does not reach the command: send signals by process id there.
+
+With --json, these events go to stderr: waiting, resumed, requeued, acquired, lost, lingering (a
+process has survived SIGKILL) and released.
 
 Exit codes, besides those of the command:
    1  another client has the lock (change this code with -E)

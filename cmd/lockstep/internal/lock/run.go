@@ -12,6 +12,9 @@
 // other two, so it renews the lock and notices its loss. It outlives a SIGKILL to the wrapper. And
 // it reveals whether a signal was sent to the wrapper alone or to the entire group: see
 // signalMatcher.
+//
+// Unlike under flock, the command inherits what Go's runtime has changed: closed descriptors 0 to 2
+// are open on /dev/null, and most signals are neither blocked nor ignored (see inheritedIgnored).
 package lock
 
 import (

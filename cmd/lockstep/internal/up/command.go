@@ -30,13 +30,21 @@ after 2 s. All nodes stop when this command exits, for example by Ctrl-C.
 
 The data stays in --dir, and the next start uses the same data, number of nodes and ports. To start
 afresh, delete that directory. If you delete the directory of only one of three or more nodes, the
-cluster replaces that node.
+cluster replaces that node. Each node logs to DIR/node-N/node.log. To start from a backup, move the
+nodes' directories away, and restore each node under the cluster's name in DIR/cluster.json:
+
+  lockstep restore FILE --cluster NAME --node 1 --data-dir data/node-1 \
+    --peer '1=127.0.0.1:16801;2=127.0.0.1:16802;3=127.0.0.1:16803'
+
+With --json, the first line lists the nodes, and each further line is an event: leader, no_leader,
+down, started, back, not_ready, ready, given_up, lost, replaced, stopping, stopped or dropped.
 
 To monitor the cluster with an installed Prometheus and Grafana, run the scripts DIR/prometheus/run
 and DIR/grafana/run.
 
 The nodes read their settings from LOCKSTEP_* variables: see ` + "`lockstep config example`" + `.
-Each node gets an equal share of the machine's memory, unless LOCKSTEP_MEMORY_LIMIT is set.`,
+Each node gets an equal share of the machine's memory, unless LOCKSTEP_MEMORY_LIMIT is set.
+To reach their HTTP ports by a name other than localhost, set LOCKSTEP_SERVER_ALLOWED_HOSTS.`,
 		Example: `  lockstep up
   lockstep up --nodes 5 --dir /var/tmp/five --http-port 8181 --grpc-port 9181 --peer-port 17801 --admin-port 17901
   lockstep up --json | head -1 | jq .nodes`,
