@@ -24,8 +24,62 @@
 //     etcd's API, backups, upgrades, replacements, and a user's functions (package simtest).
 //     client_rpc.go sends and retries their requests to Lockstep's own API.
 //   - fault_*: the fault injector, the faults, and the budget for permanent damage.
-//   - check_*: the checkers, one file for each group of guarantees. docs/design.md maps the check
-//     names in failures to these files.
+//   - check_*: the checkers, one file for each group of guarantees.
 //
 // The checkers compare the nodes with the reference models in sim/internal.
+//
+// # Checks
+//
+// Each row names a check_* file, what it verifies, and in brackets the names with which it fails a
+// run. Saved reports contain those names, so don't change them.
+//
+//	availability       a healthy quorum takes writes during faults [readiness, service, stall]
+//	backup             a backup is recent, and a restore is atomic [backup]
+//	bounds             queues, messages and files stay within their limits [bounds, disk,
+//	                   requests]
+//	choices            a node makes no needlessly slow choice [economy, stall]
+//	contradiction      diverged nodes report each other, and no others do [contradiction]
+//	damage             recovery notices a damaged copy of a directory [disk, dump, rot, start]
+//	durability         a node acts only on what is on its disk [disk, durability, log, snapshot,
+//	                   term, vote]
+//	efficiency         no needless resend, sync or snapshot [economy, log, promptness]
+//	etcd               responses follow etcd's semantics [etcd]
+//	figures            counted sizes equal a recount [bounds, disk]
+//	final_state        every acknowledged write is present at the end [acknowledged, replay]
+//	forward            a forwarded request arrives at most once [bounds, forward]
+//	founding           the founders agree on the members [founding, identity]
+//	full_leader        a leader with a full disk hands over if a quorum has room [slowness]
+//	leader_lease       a leader lease lasts no longer than a quorum has promised [lease]
+//	lease              leases expire on time, and locks exclude each other [fence, lease, lock]
+//	linearizability    the history is linearizable; an undecided one passes [linearizability]
+//	liveness           the healed cluster serves every kind of request [liveness]
+//	malformed          decoders refuse malformed input [codec, restore, rot]
+//	memory             a node stays within its memory [memory]
+//	open_requests      only open requests count against limits [bounds, requests]
+//	operator_view      an applicant gives true reasons and fitting advice [replacement]
+//	outdated           a node that has lost synced writes takes no part [contradiction, rot]
+//	promptness         without faults, a request takes a few round trips [promptness]
+//	promptness_call    so does a client's call, with its retries [promptness]
+//	promptness_refusal without faults, every refusal has a reason in the plan [promptness]
+//	protocol           Raft's rules at each node [applied, codec, commit, members, patience, term,
+//	                   transfer, vote]
+//	read_rounds        a follower asks for a read index when it must [economy, promptness,
+//	                   readiness]
+//	recovery           a node starts unless its directory is damaged or foreign [rot, start]
+//	release            no node gets a format that it can't read [release]
+//	replacement        a successor is added and promoted by the rules [readiness, replacement]
+//	requests           replies match their requests [range, refusal, reply, request key]
+//	safety             Raft's invariants across nodes [codec, commit, committed, exactly once,
+//	                   leader completeness, log, log matching, term, two leaders, vote]
+//	salvage            what is read from a damaged directory is a true log [salvage]
+//	set_aside          the files of a replaced directory stay unchanged [replacement]
+//	slow_nodes         a slow minority is named, and delays no request [slowness]
+//	snapshot           snapshots hold committed state [restore, snapshot]
+//	state_machine      states and replies equal the model's [answer, applied, read, replay, state]
+//	watch              a watcher gets each change once, in order [watch]
+//
+// The other files report errors that no fault explains: [backup, bounds, codec, command, disk,
+// etcd, fatal, forward, founding, handshake, identity, plan, range, release, reply, runaway,
+// sender, session, snapshot, start, user, validation, watch]. Package fleet reports a worker that
+// does not finish its run as panic, crash or hang, and two runs that differ as determinism.
 package sim

@@ -24,7 +24,7 @@ const continuedShell = `set -o pipefail
 
 // seedsFailure matches the check that the reader's own seed fails, with its message. Which check
 // notices the bug first depends on the plan generator, so only the saved plan must fail as shown.
-var seedsFailure = regexp.MustCompile(`(?m)^(seed \d+ failed:|the shrunk plan fails:) read\n.*\n`)
+var seedsFailure = regexp.MustCompile(`(?m)^(seed \d+ failed:) read\n.*\n`)
 
 // TestPlantABug runs the walkthrough. Its clone is one of the working tree. The build cache serves
 // every package that does not depend on the bug.
@@ -48,8 +48,6 @@ func TestPlantABug(t *testing.T) {
 	var printed strings.Builder
 	for _, step := range walkthrough.Read(t, "../../docs/walkthroughs/plant-a-bug.md") {
 		step.Output = seedsFailure.ReplaceAllString(step.Output, "$1 …\n…\n")
-		// On a slow machine the shrinker reaches its time limit, and adds a hint.
-		step.Output = strings.Replace(step.Output, " tries\n", " tr…\n", 1)
 		shell := exec.CommandContext(t.Context(), "bash", "-c", continuedShell, "bash", state, step.Script)
 		shell.Dir, shell.Env = dir, env
 		out := step.Run(t, shell)
@@ -64,5 +62,5 @@ func TestPlantABug(t *testing.T) {
 	require.NotEqual(t, m[1], m[2])
 
 	// The optional second bug would cost another build, so only its edit is checked.
-	require.Equal(t, 1, strings.Count(document(t, "cluster/append.go"), "Sync: true"), "the edit of step 8 must fit")
+	require.Equal(t, 1, strings.Count(document(t, "cluster/append.go"), "Sync: true"), "the second edit must fit")
 }

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// bankFiles holds one file for each bug. bank/README.md describes their format.
+// bankFiles holds one file for each bug. The package comment describes their format.
 //
 //go:embed bank/*/*
 var bankFiles embed.FS

@@ -19,4 +19,18 @@
 //
 // HostBugs need real processes. Package chaos/canary plants them, and some bugs of Bank, to verify
 // that the chaos harness finds them.
+//
+// # The file of a bug
+//
+// The first line says what is wrong. The other lines are:
+//
+//	@@ FILE                 begins an edit, whose old text must occur once in the file
+//	@@ raft FILE FUNCTION   begins an edit of a function of the raft library. With a further KIND
+//	                        and NAME it has no old text, and replaces the first "call" of NAME,
+//	                        "value" assigned to NAME, or "comparison" of NAME with None.
+//	-TEXT, +TEXT            a line of the old or the new text; a leading space means both. A final
+//	                        backslash removes the line break.
+//	twice, seldom           set Bug.Twice and Bug.Seldom
+//	test PACKAGE NAME       names the unit test that detects a bug for which no check exists
+//	# TEXT                  a comment
 package bugs

@@ -64,16 +64,13 @@ func WriteReport(w io.Writer, rows []Row, command, machine string, baseline Base
 
 const reportHead = `# How fast the simulator finds planted bugs
 
-This package tests [the simulator](../../docs/simulator.md) by mutation testing. Each bug is a small edit of
-Lockstep or of the raft library; [one file](bank) describes each. This page shows how much CPU
-time random seeds need to find each bug. [Plant a bug](../../docs/simulator-extending.md#plant-a-bug) explains the commands.
+<!-- Written by the command below. -->
 
-The times of all %d planted bugs add up to %s of CPU time.%s
+This page shows how much CPU time [the simulator](../../docs/simulator.md) needs to find [planted bugs](bank) with random seeds. We chose these bugs ourselves; [the evaluation](../../docs/evaluation.md) has a fairer measure.
 
-Each bug gets %d searches, whose first seeds are a million apart. A search plants the bug, and runs
-consecutive seeds of one profile until a seed fails. It measures the user and system time of those
-runs, in a worker with GOMAXPROCS=1. The table shows the median search, with its number of seeds in
-parentheses. Searches depend on chance: with other seeds, a bug's time may halve or double.
+The times of the %d bugs in the table add up to %s of CPU time.%s
+
+Each bug gets %d searches, whose first seeds are a million apart. A search runs consecutive seeds with GOMAXPROCS=1 until one fails. The table shows the median search. With other seeds, a bug's time may halve or double.
 
 The command, run on %s:
 

@@ -56,7 +56,7 @@ func TestReportGroupsBugsByCPUTime(t *testing.T) {
 	require.NoError(t, WriteReport(&b, rows, "make it", "a machine", Baseline{
 		Name: "v1", Rows: []Row{row("slow", true, 1, 7000), row("c", true, 1, 500), row("gone", true, 1, 900)},
 	}))
-	require.Contains(t, b.String(), "all 5 planted bugs add up to 53.2 s of CPU time. "+
+	require.Contains(t, b.String(), "the 5 bugs in the table add up to 53.2 s of CPU time. "+
 		"The 2 bugs that were also measured for v1 take 3.1 s, compared with 7.5 s then.\n")
 	require.Contains(t, b.String(), "| under 0.1 s | 2 | `a` (1), `b` (2) |\n| under 0.3 s | 1 | `c` (4) |\n"+
 		"| 3.0 s or more | 1 | `slow` 3.0 s (90) |\n| not found | 1 | `never` 50.0 s (2000) |\n")

@@ -29,6 +29,17 @@
 // reported with its line. Some seeds run twice, and the first call that differs is reported. The
 // test can't see time.Now or time.Since: unless they change a call, they go unnoticed.
 //
+// # Limits
+//
+// Clients can use gets, puts, deletes, ranges, lists, transactions, compactions, watches and
+// leases, but not LeaseState, Leases, Limits, the calls that manage the cluster, or etcd's API. A
+// run has at most 64 clients. No fault destroys data, but expect ErrRefused, ErrUnknown, and
+// ErrCompacted from an interrupted watch. `lockstep sim --plan` can't run a saved plan, because it
+// lacks your code; see Options.Plan.
+//
+// If your error names a key or a number, such as jobs/7 or "job 7", the failure also prints the
+// calls and log lines that mention it.
+//
 // # Environment
 //
 // These variables override the options of Run:

@@ -13,11 +13,14 @@ import (
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
-// tutorialFiles returns the Go files that the tutorial's page shows, by name.
+// tutorialFiles returns the Go files that the tutorial's page shows, by name, and main.go, which
+// it omits.
 func tutorialFiles(t *testing.T) map[string]string {
 	page, err := os.ReadFile("../../docs/simulator-your-client.md")
 	require.NoError(t, err)
-	files := map[string]string{}
+	program, err := os.ReadFile("tutorial/main.go")
+	require.NoError(t, err)
+	files := map[string]string{"main.go": string(program)}
 	block := regexp.MustCompile("(?s)`(\\w+\\.go)`:\n\n```go\n(.*?)```")
 	for _, m := range block.FindAllStringSubmatch(string(page), -1) {
 		files[m[1]] = m[2]

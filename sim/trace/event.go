@@ -3,6 +3,11 @@
 // An Event is a plain value. Package sim adds each one to a Hash, which identifies the run, and
 // passes it to an optional reader. Nothing is formatted without a reader, because formatting costs
 // more than simulating.
+//
+// In the text, "operation" numbers a client's call, "request" identifies one attempt of it on all
+// nodes, "packet" pairs a send with its receive, and "epoch" counts a node's starts. n3#2 is the
+// second raft id with which process n3 has asked to be replaced. The lines of etcd's API show the
+// store's revision plus one.
 package trace
 
 // Kind is the type of an event. Its numeric value is part of the trace hash.

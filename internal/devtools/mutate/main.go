@@ -9,6 +9,9 @@
 // Arguments are the IDs of mutants to measure instead of a sample; their results are printed. The
 // same command resumes an interrupted measurement, or prints a finished one again, unless the code
 // has changed.
+//
+// To look for gaps in the checks, draw a new sample with -sample, and close each gap with a check
+// of its whole kind. Once a sample has guided a change, only a new one gives a fair figure.
 package main
 
 import (

@@ -22,7 +22,8 @@ import (
 const defaultDuration = 60 * time.Second
 
 // profileUsage is the help of --profile.
-var profileUsage = "the kind of plan that a seed generates: " + strings.Join(plan.Profiles, ", ")
+var profileUsage = "the kind of plan that a seed generates: " + strings.Join(plan.Profiles, ", ") +
+	" (production has a node's default timings, quiet has no faults, etcd always has clients of etcd's API)"
 
 // jsonUsage is the help of --json.
 const jsonUsage = "write the result to this `file` as JSON; without a file or with -, to stdout, and the rest to stderr"
