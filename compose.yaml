@@ -10,7 +10,7 @@
 #   docker compose up -d --build            builds it within Docker
 #
 # The file .env turns on the profile "monitoring", which has Prometheus and Grafana.
-# deploy/compose/etcd.yaml adds etcd's API. See docs/deployment.md.
+# deploy/compose/etcd.yaml adds etcd's API. See docs/containers.md.
 #
 # The nodes advertise the http, grpc and admin addresses in LOCKSTEP_PEERS to clients, and link to
 # them on their pages. These addresses work on this machine. For clients in other containers, change

@@ -176,8 +176,8 @@ func (c *composition) checkProfiles() {
 	require.ElementsMatch(c, append(nodes, "prometheus", "grafana"), created())
 }
 
-// loseVolume deletes the volume of node 3, as docs/deployment.md shows. The node must serve the
-// data again without a command.
+// loseVolume deletes the volume of node 3. The node must serve the data again without a command, as
+// docs/containers.md says.
 func (c *composition) loseVolume() {
 	mustRun(c.T, binary, "kv", "put", "kept", "value", "--endpoint", "127.0.0.1:9081", "--timeout", "60s")
 	c.run("docker compose rm --stop --force lockstep-3")
@@ -187,10 +187,10 @@ func (c *composition) loseVolume() {
 	require.Equal(c, "value", mustRun(c.T, binary, "kv", "get", "kept", "--stale", "--endpoint", "127.0.0.1:9083"))
 }
 
-// restoreSection is what docs/deployment.md says on restoring a backup into containers.
-var restoreSection = regexp.MustCompile(`(?s)\*\*Restore\*\*[^*]*into new volumes.*?\n\n((?:    [^\n]*\n)+)`)
+// restoreSection is what docs/containers.md says on restoring a backup into containers.
+var restoreSection = regexp.MustCompile(`(?s)\n## Restore a backup\n\n.*?\n\n((?:    [^\n]*\n)+)`)
 
-// restore follows docs/deployment.md.
+// restore follows docs/containers.md.
 func (c *composition) restore() {
 	if os.Getuid() != 0 && exec.Command("sudo", "-n", "true").Run() != nil {
 		c.Skip("this user may not give a file to the image's user; allow sudo without a password, or run the test as root")
@@ -203,8 +203,8 @@ func (c *composition) restore() {
 	client("backup", filepath.Join(c.dir, "monday.lockstep"))
 	client("kv", "put", "saved", "after")
 
-	steps := restoreSection.FindStringSubmatch(document(c.T, "docs/deployment.md"))
-	require.NotNil(c, steps, "docs/deployment.md does not say how to restore into containers")
+	steps := restoreSection.FindStringSubmatch(document(c.T, "docs/containers.md"))
+	require.NotNil(c, steps, "docs/containers.md does not say how to restore into containers")
 	c.Cleanup(func() { c.run("docker compose --project-name lockstep-e2e down --volumes") })
 	const theirs = "COMPOSE_PROJECT_NAME=restored" // which a reader may have by now
 	require.Contains(c, steps[1], theirs+" >>.env")

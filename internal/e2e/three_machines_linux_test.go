@@ -4,10 +4,12 @@ import (
 	"bufio"
 	"bytes"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -35,13 +37,13 @@ func TestThreeMachines(t *testing.T) {
 			step.Output = role.ReplaceAllString(step.Output, "…")
 		}
 		step.Run(t, w.shell(step.Script+"save_shell\n"))
-		if strings.Contains(step.Script, "/ui/") {
+		if strings.Contains(step.Output, "UNAUTHENTICATED") {
 			w.checkPages()
 			w.makeMistakes()
 			madeMistakes = true
 		}
 	}
-	require.True(t, madeMistakes, "no step of the page names the key browser")
+	require.True(t, madeMistakes, "no step of the page shows a request without a token")
 }
 
 // workstation is the reader's machine: a network namespace with the bridge to the other machines.
@@ -53,22 +55,23 @@ type workstation struct {
 }
 
 func newWorkstation(t *testing.T) *workstation {
-	needs(t, "bash", "curl", "ip", "nsenter", "setpriv", "groupadd")
+	needs(t, "bash", "curl", "tar", "ip", "nsenter", "setpriv", "groupadd")
 	if os.Getuid() != 0 {
 		t.Skip("the machines are namespaces, which need root; run the test as root")
 	}
-	// The go command would look for these in the new home directory.
-	paths := strings.Split(mustRun(t, "go", "env", "GOCACHE", "GOMODCACHE", "GOENV"), "\n")
 	w := &workstation{T: t, dir: t.TempDir()}
-	w.env = append(os.Environ(), "GOCACHE="+paths[0], "GOMODCACHE="+paths[1], "GOENV="+paths[2],
+	w.env = append(os.Environ(),
 		"HOME="+filepath.Join(w.dir, "home"), "MACHINES="+w.dir, "no_proxy=*", "NO_PROXY=*",
-		"PATH="+filepath.Join(root(t), "internal/e2e/testdata/machines")+":"+os.Getenv("PATH"))
+		"PATH="+filepath.Join(root(t), "internal/e2e/testdata/machines")+":"+filepath.Dir(binary)+":"+os.Getenv("PATH"))
 	w.env = append(w.env, steady...)
 	w.pid = w.startNamespaces(syscall.CLONE_NEWNET, `mkdir "$HOME"
 		ip link set lo up
 		ip link add lan up type bridge
 		ip address add 10.0.0.4/24 dev lan`)
-	writeFile(t, w.dir, "shell", fmt.Sprintf("cd %q\n", root(t)))
+	// The reader begins outside of a clone, next to the archive.
+	writeFile(t, w.dir, "shell", "cd\n")
+	w.run(fmt.Sprintf("tar -czf lockstep_0.0.0_linux_amd64.tar.gz -C %q lockstep -C %q lockstep.service",
+		filepath.Dir(binary), filepath.Join(root(t), "deploy/systemd")))
 	return w
 }
 
@@ -139,14 +142,14 @@ func (w *workstation) awaitEqualNodes(count int) {
 		count))
 }
 
-// checkPages fetches the pages that the reader opens in a browser. The status page is fetched on
-// its machine, where the tunnel would end.
+// checkPages fetches the key browser, and the status page on the admin port of its machine.
 func (w *workstation) checkPages() {
 	require.Contains(w, w.run(`curl -fsS --cacert certs/ca.pem https://$M1:8081/ui/`), "</html>")
 	require.Contains(w, w.run(`ssh $M1 curl -fsS -H Accept:text/html http://127.0.0.1:16901/`), "</html>")
 }
 
-// makeMistakes provokes the messages in the page's tables of symptoms, and checks their remedies.
+// makeMistakes provokes common mistakes, among them all in the page's table, and checks that their
+// messages name a remedy.
 func (w *workstation) makeMistakes() {
 	const (
 		serve = "timeout 2m lockstep serve --config $M1/lockstep-setup/lockstep.yaml --data-dir mistake " +
@@ -175,11 +178,13 @@ func (w *workstation) makeMistakes() {
 		"connect by a name that the certificate has":     {status + "--tls-server-name db", "give the node"},
 	}
 	rows := regexp.MustCompile("(?m)^\\| `(.*?)` \\|").FindAllStringSubmatch(document(w.T, threeMachinesPage), -1)
-	require.Len(w, rows, len(mistakes))
+	require.NotEmpty(w, rows)
 	for _, row := range rows {
 		require.Contains(w, mistakes, row[1])
-		out := w.run("{ " + mistakes[row[1]].script + "; } || true")
-		require.Contains(w, out, row[1])
-		require.Contains(w, out, mistakes[row[1]].remedy)
+	}
+	for _, message := range slices.Sorted(maps.Keys(mistakes)) {
+		out := w.run("{ " + mistakes[message].script + "; } || true")
+		require.Contains(w, out, message)
+		require.Contains(w, out, mistakes[message].remedy)
 	}
 }

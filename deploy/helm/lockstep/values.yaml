@@ -9,6 +9,7 @@ joined: 0
 
 # Whether a node whose volume is lost or damaged is replaced without a command: true or false. If
 # this is null, an installation turns it on, and an upgrade keeps what the running nodes have.
+# `helm template` can't see the running nodes and assumes an installation, so set the value there.
 autoReplace: null
 
 # The pods whose node id differs from their ordinal: with {2: 102}, pod 2 runs node 102.
@@ -36,6 +37,8 @@ settings:
   # tls.key: /secrets/certificates/tls.key
   # tls.ca: /secrets/certificates/ca.crt
   # tls.client-certificates: required
+  # With server.access-file, a stopping pod needs a token with the role admin to hand over
+  # leadership. Put it under the key "token" of the secret RELEASE-token.
 
 # Serve etcd's API on port 2379 of both services, with the same TLS and access list as HTTP and
 # gRPC.
@@ -60,8 +63,9 @@ nodeSelector: {}
 tolerations: []
 podAnnotations: {}
 
+# Opens the peer port only to the nodes, and the admin port only to monitoringNamespace.
 networkPolicy:
-  enabled: true
+  enabled: true # if this is false, an upgrade needs the permission to get NetworkPolicies
   monitoringNamespace: monitoring # the namespace from which Prometheus may connect
 
 # For the Prometheus operator.
