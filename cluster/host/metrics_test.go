@@ -17,6 +17,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
+//go:generate go test -run TestMetricsDoc -update
+
 var update = flag.Bool("update", false, "write the tables of docs/metrics.md")
 
 const metricsDoc = "../../docs/metrics.md"
@@ -106,7 +108,7 @@ func busyGroup(t *testing.T) *group {
 	return g
 }
 
-var metricsTable = regexp.MustCompile(`\| metric \| kind .*\n(\|.*\n)+`)
+const generatedMark = "<!-- Generated from the metrics of cluster/host by `make generate`; do not edit. -->\n"
 
 func TestMetricsDoc(t *testing.T) {
 	g := busyGroup(t)
@@ -119,9 +121,10 @@ func TestMetricsDoc(t *testing.T) {
 	})
 	got, err := os.ReadFile(metricsDoc)
 	require.NoError(t, err)
-	text := metricsTable.Split(string(got), -1)
-	require.Len(t, text, 3, "the page has a table for the admin address, and one for etcd's port")
-	want := text[0] + renderMetrics(families(t, admin...)) + text[1] + renderMetrics(families(t, etcd...)) + text[2]
+	head, _, found := strings.Cut(string(got), generatedMark)
+	require.True(t, found, "docs/metrics.md lacks the line %s", generatedMark)
+	want := head + generatedMark + "\n## The admin address\n\n" + renderMetrics(families(t, admin...)) +
+		"\n## etcd's port\n\n" + renderMetrics(families(t, etcd...))
 	if *update {
 		require.NoError(t, os.WriteFile(metricsDoc, []byte(want), 0o644))
 		return

@@ -3,7 +3,16 @@
 //
 // New creates a node's Tracer. A nil *Tracer means that tracing is off. The server that receives a
 // request starts its span, and the node's driver adds the stages with Request.Finish. Spans never
-// contain keys or values.
+// contain keys or values. The resource attribute service.namespace is the cluster's name, and
+// service.instance.id is the node id. A request's span may have these children:
+//
+//   - queue: until its log entry is handed to the disk, or the event loop takes a read or a
+//     request to forward
+//   - append: from then until the entry is durable on the leader
+//   - replicate: from the start of append until a majority has the entry on disk
+//   - apply: from the end of both until the write has its result
+//   - forward: a follower's wait for the leader, whose own span is named write
+//   - read index: until a majority has confirmed the leader for a linearizable read
 //
 // The client or the first node decides whether a request is sampled, and the other nodes follow
 // that decision. Tracing never blocks a request: spans that can't be sent in time are dropped and
@@ -27,8 +36,9 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// Options configures a Tracer, together with the standard OTEL_* environment variables; see
-// docs/metrics.md.
+// Options configures a Tracer, together with the standard OTEL_* environment variables:
+// OTEL_EXPORTER_OTLP_*, OTEL_TRACES_SAMPLER, OTEL_RESOURCE_ATTRIBUTES, OTEL_SERVICE_NAME,
+// OTEL_BSP_* and OTEL_SDK_DISABLED.
 type Options struct {
 	// Endpoint is the collector's URL. If it is empty, OTEL_EXPORTER_OTLP_ENDPOINT applies, or else
 	// endpointDefault.

@@ -1,10 +1,16 @@
-# Alerts for Lockstep. docs/operations.md explains each alert and its remedy. Each job must be one
-# cluster, because two clusters in one job would mask each other's problems. The last part of each
-# expression is a comparison with a number, so that a test can evaluate the rest against a real
-# cluster.
+# Alerts for Lockstep. The comment above each alert is its remedy, in Markdown; `make generate` copies
+# it to docs/operations.md. Each job must be one cluster, because two clusters in one job would mask
+# each other's problems. The last part of each expression is a comparison with a number, so that a
+# test can evaluate the rest against a real cluster.
 groups:
   - name: lockstep
     rules:
+      # Prometheus can't scrape a node. Run `lockstep status`: if the node responds, only its admin
+      # address is unreachable.
+      #
+      # Otherwise, read the end of the node's log, remove the cause, and start the node. Exit code
+      # 64 means a wrong setting. Exit code 65 means a lost, damaged or wrong data directory: see
+      # [Replace a node](docs/replace-a-node.md).
       - alert: LockstepNodeDown
         expr: up{job=~"lockstep.*"} == 0
         for: 1m
@@ -14,6 +20,12 @@ groups:
           description: Its process has ended, or Prometheus can't reach its admin address. The cluster serves as long as a majority is up.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodedown
 
+      # The leader does not hear from a member, so the cluster may tolerate one failure less. Run
+      # `lockstep status`. If the node responds, the leader can't reach its peer address, or one
+      # refuses the other; their logs give the reason.
+      #
+      # Otherwise, start the node. In Kubernetes, `kubectl describe pod` shows why a pod is Pending.
+      # If its machine or disk is lost, [replace the node](docs/replace-a-node.md).
       - alert: LockstepMemberAbsent
         # The leader's view also covers a member for which Prometheus has no target. Raft clears
         # peer_active once in each election timeout, and every scrape may fall on that moment, so
@@ -28,6 +40,14 @@ groups:
           description: The leader has not heard from it for 5 minutes, so the cluster may tolerate one failure less. Start the node, replace it, or remove the member.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepmemberabsent
 
+      # No node reports that it leads, so the cluster serves only stale reads. The alert also fires
+      # for an hour after you delete a cluster.
+      #
+      # 1. Run `lockstep status`. If it shows a leader, only Prometheus can't reach that node.
+      # 2. Start the nodes that don't respond, until a majority of the voters runs.
+      # 3. If they elect no leader, search their logs for `refused` and `peer not reachable`, and
+      #    check the firewalls for the peer port.
+      # 4. If you can't start a majority, see [A lost majority](docs/recovery.md#a-lost-majority).
       - alert: LockstepNoLeader
         # A node that cannot be scraped has no metrics. Only Prometheus' own series `up` remains.
         expr: >-
@@ -40,6 +60,9 @@ groups:
           description: Nothing can be written or read, except for stale reads. A majority of the voters must run and reach each other.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnoleader
 
+      # One node may have the only copy of acknowledged writes, even if the cluster still serves.
+      # **Keep every data directory, and replace no node**, whatever other alerts advise. Follow [A
+      # contradiction](docs/recovery.md#a-contradiction).
       - alert: LockstepContradiction
         # The range keeps the alert firing while the node that has the evidence restarts.
         expr: max by (namespace, job, kind) (max_over_time(lockstep_contradictions[2m])) > 0
@@ -49,6 +72,12 @@ groups:
           description: One node may have the only copy of acknowledged writes. Keep all data directories, replace no node, and run `lockstep status`.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepcontradiction
 
+      # The leader has changed more than four times in 15 minutes. Unless you are restarting nodes,
+      # something keeps the leaders from responding within an election timeout.
+      #
+      # If "Sync, p99" is high, the nodes need faster disks. If "Event loop step, p99" is far above
+      # a millisecond, they lack CPU time. If both are low, repair the network, or raise the
+      # [timings](docs/sizing.md#timings).
       - alert: LockstepLeaderChanges
         expr: max by (namespace, job) (increase(lockstep_raft_leader_changes_total[15m])) > 4
         labels: {severity: warning}
@@ -57,6 +86,11 @@ groups:
           description: Disks, the network or the processor keep a leader from answering within an election timeout.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepleaderchanges
 
+      # A follower is more than 5,000 log entries behind the leader. If it is down, start it.
+      # Otherwise, compare its disk and network with those of the other nodes.
+      #
+      # The node catches up by itself, if necessary from a snapshot. If clients write a large part
+      # of the store during each such transfer, it catches up only when the load falls.
       - alert: LockstepFollowerLags
         expr: max by (namespace, job, peer) (lockstep_raft_peer_lag_entries) > 5000
         for: 2m
@@ -66,6 +100,8 @@ groups:
           description: It is down, cut off or slow. Beyond the leader's tail (raft.tail-entries) it needs a whole snapshot.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepfollowerlags
 
+      # More than 1% of a node's log syncs take over 100 ms. Look for another program that keeps the
+      # disk busy, or move the data directory to a faster [disk](docs/sizing.md#disk).
       - alert: LockstepSlowSync
         expr: histogram_quantile(0.99, sum by (namespace, job, instance, le) (rate(lockstep_log_sync_duration_seconds_bucket[5m]))) > 0.1
         for: 5m
@@ -75,6 +111,12 @@ groups:
           description: Every write waits for the syncs of a majority.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepslowsync
 
+      # A write or sync of a node's log has not returned for 5 s. If the node was the leader, it has
+      # transferred its leadership.
+      #
+      # Read the kernel's log, and repair the volume; the node then continues by itself. If the disk
+      # stays stuck, stop the node, give it another disk, and [replace it](docs/replace-a-node.md).
+      # The process may be unable to exit until the kernel gives up on the disk.
       - alert: LockstepDiskHangs
         expr: lockstep_log_append_age_seconds > 5
         labels: {severity: critical}
@@ -83,6 +125,16 @@ groups:
           description: The node stores nothing. Others lead and take writes as long as a majority works without it.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdiskhangs
 
+      # One node is clearly slower than the others. The cluster moves leadership away from it and
+      # the Go client avoids it, but other clients that use it are slow. `lockstep status` shows the
+      # measured times, and the label `cause` says where to look:
+      #
+      # - `disk`: a failing or shared disk, or a volume that has used up its IOPS.
+      # - `cpu`: a CPU limit, other busy processes, swapping, or pauses of the virtual machine.
+      # - `link`: packet loss, a saturated interface, or a longer route.
+      #
+      # A voter that is far from all others counts as slow, and the cluster undoes a `lockstep
+      # transfer-leader` to it. If it must lead, set `raft.avoid-slow-nodes: false` on all nodes.
       - alert: LockstepSlowNode
         expr: max by (namespace, job, member, cause) (lockstep_member_slow) == 1
         for: 2m
@@ -92,6 +144,12 @@ groups:
           description: The other nodes avoid it, but its own clients may wait. If another voter fails, every write waits for it.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepslownode
 
+      # The [replacement](docs/replace-a-node.md) of a node has not finished. `lockstep status`
+      # shows its state. If the cluster waits for the node, start the node and read its log. If the
+      # node is receiving a snapshot or catching up, check its network link and its disk.
+      #
+      # If the node was [moved](docs/members.md#move-a-node) while the present leader was down, that
+      # leader may know only the old address: run `lockstep transfer-leader`.
       - alert: LockstepReplacementStuck
         expr: max by (namespace, job, member) (lockstep_member_replacement) == 1
         for: 15m
@@ -101,6 +159,9 @@ groups:
           description: Until it does, the cluster tolerates one failure less. lockstep status shows its state.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepreplacementstuck
 
+      # A node runs but can't use its data directory, and the cluster has not begun to replace it.
+      # `lockstep status` and the node's log give the reason and the remedy; see [Automatic
+      # replacement](docs/replace-a-node.md#automatic-replacement).
       - alert: LockstepNodeAwaitsReplacement
         expr: lockstep_awaiting_replacement == 1
         for: 2m
@@ -110,6 +171,19 @@ groups:
           description: It neither votes nor serves. lockstep status and its log say why, and what to do.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodeawaitsreplacement
 
+      # More than 1% of the requests fail, not counting invalid ones. Find the reason in "Failures
+      # by reason":
+      #
+      # - `no_leader`, `outcome_unknown`, `deadline`: see [LockstepNoLeader](#lockstepnoleader) and
+      #   [LockstepLeaderChanges](#lockstepleaderchanges).
+      # - `overloaded`: send fewer requests at once, or give the nodes more CPUs, more memory or
+      #   faster disks.
+      # - `data_full`: see [LockstepDataNearLimit](#lockstepdatanearlimit).
+      # - `disk_full`: see [LockstepDiskFull](#lockstepdiskfull).
+      # - `leases_full`: see [LockstepLeasesNearLimit](#lockstepleasesnearlimit).
+      # - `request_keys_full`: see [LockstepRequestKeysNearLimit](#locksteprequestkeysnearlimit).
+      # - `watchers_full`: look for a client that leaks watches, give the node more memory, or raise
+      #   `server.watchers-max`.
       - alert: LockstepErrors
         expr: >-
           sum by (namespace, job) (rate(lockstep_request_failures_total{reason=~"no_leader|overloaded|data_full|disk_full|request_keys_full|leases_full|watchers_full|outcome_unknown|deadline"}[5m]))
@@ -121,6 +195,8 @@ groups:
           description: The dashboard shows the reasons. Requests that were wrong themselves do not count.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#locksteperrors
 
+      # A node's free disk space is less than twice `storage.disk-reserve`. Make room as for
+      # [LockstepDiskFull](#lockstepdiskfull).
       - alert: LockstepDiskNearlyFull
         expr: lockstep_disk_free_bytes / (lockstep_disk_reserve_bytes > 0) < 2
         for: 5m
@@ -130,6 +206,14 @@ groups:
           description: Below the reserve (storage.disk-reserve) writes are refused.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdisknearlyfull
 
+      # A node's free disk space is below its reserve, and the node exits when none is left. If it
+      # leads, it transfers its leadership, provided that a majority has room. Otherwise it refuses
+      # puts; reads and deletes still work.
+      #
+      # Enlarge the volume, or delete other programs' files. **Never delete files in the data
+      # directory**, except those in `replaced/` that you no longer need. As a last resort, delete
+      # keys and run `lockstep kv compact`; watches that resume from an older revision then fail. If
+      # the alert comes and goes, the disk is [too small](docs/sizing.md#disk).
       - alert: LockstepDiskFull
         expr: lockstep_disk_low == 1
         labels: {severity: critical}
@@ -138,6 +222,9 @@ groups:
           description: It refuses puts while it leads. Make room on the disk of its data directory.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdiskfull
 
+      # The data uses more than 85% of its limit, at which puts are refused. Delete keys, which
+      # works even at the limit. Alternatively, give every node [more
+      # memory](docs/sizing.md#memory), and raise `kv.data-bytes-max` if you have set it.
       - alert: LockstepDataNearLimit
         expr: lockstep_kv_data_bytes / lockstep_kv_data_limit_bytes > 0.85
         for: 5m
@@ -147,6 +234,12 @@ groups:
           description: At the limit (kv.data-bytes-max) puts are refused. Delete keys, or give every node more memory and a higher limit.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdatanearlimit
 
+      # Clients ask for revisions that have left the [history](docs/concepts.md#history), and must
+      # start again. A program holds a revision for too long, or lists keys too slowly. Let it list
+      # fewer keys, or keep a longer history.
+      #
+      # If `lockstep_kv_history_bytes` is at its limit, give the nodes more memory, or raise
+      # `--history-spare-bytes` with `lockstep kv limits`. Otherwise, raise `--history-time`.
       - alert: LockstepHistoryTooShort
         expr: sum by (namespace, job) (rate(lockstep_request_failures_total{reason="compacted"}[5m])) > 0.1
         for: 10m
@@ -156,6 +249,9 @@ groups:
           description: Slow lists and clients that come back late begin again. The history (lockstep kv limits) is too short for them.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstephistorytooshort
 
+      # A client's watch is behind by more than half of the history. If it does not catch up, the
+      # watch ends as `compacted`. Let that program do less work for each change, or watch fewer
+      # keys. A [longer history](#lockstephistorytooshort) helps if it falls behind only in bursts.
       - alert: LockstepWatcherLags
         expr: lockstep_watch_lag_revisions / clamp_min(lockstep_kv_revision - lockstep_kv_oldest_revision, 1000) > 0.5
         for: 2m
@@ -165,6 +261,11 @@ groups:
           description: Its client takes changes more slowly than they come. When they leave the history its watch ends, and it must read its keys again.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepwatcherlags
 
+      # The cluster has more than 85% of the leases that it allows. At the limit it refuses new
+      # leases, and therefore new locks.
+      #
+      # The keys in `lockstep lease list` show which program creates them. Let it reuse or revoke
+      # its leases, or raise `--leases-max` with `lockstep kv limits`.
       - alert: LockstepLeasesNearLimit
         expr: max by (namespace, job) (lockstep_kv_leases / clamp_min(lockstep_kv_leases_limit, 1)) > 0.85
         for: 5m
@@ -174,6 +275,10 @@ groups:
           description: At the limit new ones are refused, and with them locks and registrations. Those that exist are kept.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepleasesnearlimit
 
+      # The cluster remembers more than 85% of the [request keys](docs/concepts.md#retries) that it
+      # allows. At the limit, it refuses writes with a new one until old ones expire. Raise
+      # `--request-keys-max` or lower `--request-key-time` with `lockstep kv limits`, or let the
+      # busiest programs use sessions.
       - alert: LockstepRequestKeysNearLimit
         expr: max by (namespace, job) (lockstep_kv_request_keys / clamp_min(lockstep_kv_request_keys_limit, 1)) > 0.85
         for: 5m
@@ -183,6 +288,9 @@ groups:
           description: At the limit writes with a new request key are refused until old ones are forgotten.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#locksteprequestkeysnearlimit
 
+      # A node has restarted more than twice in 15 minutes. Read the last lines of its log before
+      # each start. If they give no reason, the kernel probably killed it for lack of memory. Give
+      # it [more memory](docs/sizing.md#memory), or set `memory-limit` to what it may really use.
       - alert: LockstepRestarts
         expr: changes(process_start_time_seconds{job=~"lockstep.*"}[15m]) > 2
         labels: {severity: warning}
@@ -191,6 +299,12 @@ groups:
           description: The last lines of its log say why it ended.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#locksteprestarts
 
+      # [Lease reads](docs/sizing.md#lease-reads) are on, and the rates of two nodes' clocks differ
+      # by more than 1%, so a read may miss the newest writes.
+      #
+      # Stop all nodes, turn off `raft.lease-reads` on each, and start them again. Then synchronize
+      # the clocks, and look for virtual machines that get suspended. A short suspension does not
+      # trigger this alert, but the node logs `the machine was suspended`.
       - alert: LockstepClockDrift
         expr: abs(lockstep_peer_clock_drift_ratio) * on (job, instance) group_left () lockstep_raft_lease_reads > 0.01
         for: 5m
@@ -200,6 +314,9 @@ groups:
           description: Lease reads trust that clocks run alike. Beyond raft.lease-drift a read may miss the newest write.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepclockdrift
 
+      # A node's certificate or its CA expires in less than 14 days. After that, peers and clients
+      # refuse the node, and it can't start. The node's log names the certificate. [Install a new
+      # one](docs/tls.md); the node needs no restart.
       - alert: LockstepCertificateExpires
         expr: (lockstep_tls_certificate_expiry_timestamp_seconds - time()) / 86400 < 14 and lockstep_tls_certificate_expiry_timestamp_seconds > 0
         for: 5m
@@ -209,6 +326,9 @@ groups:
           description: From then on the other nodes and clients refuse the node, and it can't be started again.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepcertificateexpires
 
+      # A node can't use its changed certificate, revocation list or access list, and continues with
+      # the previous contents. Its log names the file and the reason. **Correct the file before you
+      # restart the node**, or the start fails.
       - alert: LockstepReloadFailed
         expr: lockstep_reload_failed == 1
         for: 1m

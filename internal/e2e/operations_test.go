@@ -20,8 +20,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestOperations follows docs/operations.md: a cluster is inspected, upgraded and backed up, loses
-// a disk, gains and loses a fourth node, loses its majority, and is restored.
+// operatorPages are docs/operations.md and the pages of its tasks that have commands.
+var operatorPages = []string{
+	"operations.md", "backup.md", "upgrade.md", "replace-a-node.md", "members.md", "recovery.md",
+}
+
+// TestOperations follows operatorPages: a cluster is inspected, backed up and upgraded, loses a
+// disk, gains and loses a fourth node, loses its majority, and is restored.
 func TestOperations(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
@@ -36,9 +41,11 @@ func TestOperations(t *testing.T) {
 	for node := 1; node <= 3; node++ {
 		s.follow("Upgrade", node)
 	}
+	s.follow("Format versions")
 
 	s.loseDisk(3)
 	s.follow("Replace a node", 3)
+	s.follow("Add, remove or move a node")
 	s.configure(4, "join: true")
 	s.follow("Add a node", 4)
 	s.follow("Remove a node", 4)
@@ -53,20 +60,19 @@ func TestOperations(t *testing.T) {
 	}
 	s.follow("Restore", 1, 2, 3)
 	require.Equal(t, "two", strings.TrimSpace(s.run(s.workstation, "lockstep kv get a")))
-	s.follow("Diverged logs", 1)
-	s.run(s.machines[0], "lockstep restore side-1.lockstep --check")
+	s.follow("Read a stopped node's directory", 1)
+	s.run(s.machines[0], "lockstep restore rescued.lockstep --check")
 	s.run(s.machines[0], "mv node node.second")
 	s.follow("Restore more than once", 1)
 
 	for _, step := range s.steps {
-		require.True(t, s.followed[step.Heading] || step.Heading == "Operations", "the test does not follow %s", step)
+		require.True(t, s.followed[step.Heading] || step.Heading == "Connect", "the test does not follow %s", step)
 	}
 }
 
-// site is a cluster whose operator follows docs/operations.md. Each machine is a directory, its
-// node has ports on loopback, and goroutines take the place of systemd. The nodes use no TLS, so
-// the variables at the top of the page are not set as shown; the walkthrough for three machines
-// tests those.
+// site is a cluster whose operator follows operatorPages. Each machine is a directory, its node
+// has ports on loopback, and goroutines take the place of systemd. The nodes use no TLS, so the
+// variables under "Connect" are not set as shown; the walkthrough for three machines tests those.
 type site struct {
 	*testing.T
 	steps       []walkthrough.Step
@@ -81,9 +87,11 @@ type site struct {
 func newSite(t *testing.T) *site {
 	needs(t, "bash")
 	s := &site{T: t, followed: map[string]bool{}, workstation: t.TempDir()}
-	// The page's blocks are indented, because they belong to the items of lists.
-	page := regexp.MustCompile(`(?m)^   `).ReplaceAllString(document(t, "docs/operations.md"), "")
-	s.steps = walkthrough.Read(t, writeFile(t, s.workstation, "operations.md", page))
+	for _, name := range operatorPages {
+		// The blocks are indented, because they belong to the items of lists.
+		page := regexp.MustCompile(`(?m)^   `).ReplaceAllString(document(t, "docs/"+name), "")
+		s.steps = append(s.steps, walkthrough.Read(t, writeFile(t, s.workstation, name, page))...)
+	}
 
 	free, err := testcluster.FreePorts(len(s.machines))
 	require.NoError(t, err)
@@ -143,7 +151,7 @@ func (s *site) follow(heading string, nodes ...int) {
 			step.CheckOutput(s, s.runOnMachine(node, step.Script))
 		}
 	}
-	require.True(s, s.followed[heading], "docs/operations.md has no commands under %q", heading)
+	require.True(s, s.followed[heading], "no page has commands under %q", heading)
 }
 
 func (s *site) runOnMachine(node int, script string) (output string) {

@@ -41,9 +41,13 @@ func NewMemberCommand() *cobra.Command {
 
 func newMemberList() *cobra.Command {
 	c := &cobra.Command{
-		Use:     "list",
-		Short:   "List the members",
-		Args:    cli.Args(0, 0),
+		Use:   "list",
+		Short: "List the members",
+		Args:  cli.Args(0, 0),
+		Long: `List the members, whether they vote, and their addresses.
+
+While a node is being replaced, the column REPLACEMENT shows its state: waiting (for the node to
+start), snapshot (it receives the data), catching_up (it receives the log), or promoting.`,
 		Example: "  lockstep member list",
 		RunE: func(c *cobra.Command, _ []string) error {
 			return cli.WithClient(c, func(ctx context.Context, cluster *client.Client) error {

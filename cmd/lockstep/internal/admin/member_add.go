@@ -41,7 +41,9 @@ until it has caught up, and makes it a voter. If the command is interrupted, run
 and all members use the same ports, --peer is enough.
 
 With --instance the command only adds a learner with the three given addresses, and exits. The
-instance id identifies the node's data directory, and appears in the node's log.`,
+instance id identifies the node's data directory, and appears in the node's log.
+
+The exit codes are those of 'lockstep member replace'.`,
 		Example: "  lockstep member add 4\n  lockstep member add 4 --learner --wait 10m\n" +
 			"  lockstep member add 4 --instance 6f1e… --peer 10.0.0.4:16801 --http 10.0.0.4:8081 --grpc 10.0.0.4:9081",
 		RunE: func(c *cobra.Command, args []string) (err error) {

@@ -37,6 +37,7 @@ If you have restored a backup of the same cluster before, pass the same --again 
 node. Any revision of the cluster that you restored last will do, and that restore printed one. The
 new cluster then has higher revisions and terms, and reuses no session that a client may remember.
 If you know no revision, pass a small number that exceeds the count of earlier restores, such as 20.
+An earlier restore that was given such a number N counts N + 1 times.
 
 FILE may also be a snapshot of etcd 3.4 to 3.7, or the data directory or database file of a
 stopped etcd member. Keys keep their values, revisions, versions and leases. The store's revision
