@@ -3,8 +3,8 @@
 // one table of reasons.
 //
 // To add a reason, add its constant and its table row to reason.go, and its name and number to the
-// enum Reason in kv/kvpb/kv.proto, which clients in other languages use. Tests report anything that
-// is missing.
+// enum Reason in kv/kvpb/kv.proto, which clients in other languages use. Then run `make generate`.
+// Tests report anything that is missing.
 package outcome
 
 // Outcome is how a request ended: Done, Refused or Unknown. Clients can rely on it: a request is

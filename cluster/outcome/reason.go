@@ -11,40 +11,98 @@ import (
 // kvpb.Reason.
 type Reason uint8
 
+// The comment of each reason is its explanation in docs/api.md, which is generated.
 const (
-	ReasonNone                 Reason = iota
-	ReasonNotLeader                   // the node does not lead and does not forward
-	ReasonNoLeader                    // no leader is known
-	ReasonOverloaded                  // a queue of the node is full
-	ReasonDataFull                    // the limit on total data is reached
-	ReasonDiskFull                    // free disk space is below the reserve
-	ReasonInvalid                     // a key, value or other field is invalid
-	ReasonSessionExpired              // the session is unknown to the store
-	ReasonSequenceAcknowledged        // the sequence number was acknowledged before
-	ReasonSequenceOutOfWindow         // the sequence number is too far ahead
-	ReasonSequenceReused              // the sequence number was used for another command
-	ReasonStopping                    // the node is stopping
-	ReasonSuperseded                  // a new leader's entry replaced this one's
-	ReasonOutcomeUnknown              // the node does not know the outcome
-	ReasonMembership                  // no such member, or the change is not possible
-	ReasonDeadline                    // the deadline passed before the request reached the log
-	ReasonLearnerBehind               // the learner that is to be promoted has not caught up
-	ReasonQuorumAtRisk                // the remaining responsive voters would be no quorum
-	ReasonUnauthenticated             // the node does not know the caller
-	ReasonPermissionDenied            // the caller's role or prefix does not allow this
-	ReasonMembersBehind               // members run a release that is too old for the request
-	ReasonCompacted                   // the revision is no longer readable
-	ReasonFutureRevision              // the store has not reached the revision
-	ReasonResponseTooLarge            // the requested response size is above the limit
-	ReasonTxnTooLarge                 // the transaction has too many compares and operations
-	ReasonRequestKeyReused            // the request key was used for another request
-	ReasonRequestKeysFull             // the limit on request keys is reached
-	ReasonLeaseNotFound               // there is no such lease
-	ReasonLeaseExists                 // the requested lease id is in use
-	ReasonLeasesFull                  // the limit on leases is reached
-	ReasonWatchersFull                // the node's limit on watchers is reached
-	ReasonKeyNotFound                 // a put keeps the value or lease of an absent key
-	ReasonOtherCluster                // a watch is resumed on another cluster
+	ReasonNone Reason = iota
+	// The node is a follower, and does not serve or forward this request. Send it to the leader
+	// that the error names, or else to another node.
+	ReasonNotLeader
+	// The node knows no leader, leadership is being transferred, the node is still loading its
+	// state, or its disk hangs. Retry at another node. If the error persists, check that a majority
+	// of the nodes runs.
+	ReasonNoLeader
+	// The node gets more calls than it can serve, or is near its memory limit. The error names the
+	// limit. Retry after the suggested delay, and send less at a time.
+	ReasonOverloaded
+	// The data has reached `kv.data-bytes-max`. Delete keys, or give the nodes more memory.
+	ReasonDataFull
+	// The free disk space is below `storage.disk-reserve`. Enlarge the disk, or delete keys and run
+	// `lockstep kv compact`.
+	ReasonDiskFull
+	// The request is malformed. The error states what to correct.
+	ReasonInvalid
+	// The session was closed, was dropped as the least recently used one, or never existed. Open a
+	// new one. If this request was a retry, the outcome of the earlier attempt is unknown.
+	ReasonSessionExpired
+	// The client has acknowledged this sequence number, so the store no longer has its result.
+	// Ignore the error for a late copy of an old write. Use a new number for a new write.
+	ReasonSequenceAcknowledged
+	// The session has too many unacknowledged writes. Acknowledge their results, and retry.
+	ReasonSequenceOutOfWindow
+	// The sequence number was already used for a different write. Give each write its own number,
+	// and don't share a session between clients.
+	ReasonSequenceReused
+	// The node is shutting down. Retry at another node.
+	ReasonStopping
+	// The leader changed, and the new leader's log does not contain the write. Retry.
+	ReasonSuperseded
+	// The node passed the write on, but did not learn whether it was committed. The write may still
+	// take effect later. If it has a session or a request key, send it again unchanged. Otherwise
+	// read the key to see whether it has taken effect so far, or repeat the write only with a
+	// condition on the mod revision.
+	ReasonOutcomeUnknown
+	// There is no such member, or the change is not possible with the current members. Check
+	// `lockstep member list`, and correct the request. Only gRPC can change members.
+	ReasonMembership
+	// The deadline passed before a write reached the log, or before a majority confirmed a read.
+	// Retry after a short delay.
+	ReasonDeadline
+	// The learner that you want to promote has not caught up. Retry after a few seconds.
+	ReasonLearnerBehind
+	// Without the member that you want to remove or replace, too few members would respond to form
+	// a quorum. First bring a member back, or remove one that is down.
+	ReasonQuorumAtRisk
+	// The request has no token or certificate that is on the node's access list. Send one that is.
+	// If the request has the header `Lockstep-Token`, the HTTP status is 403.
+	ReasonUnauthenticated
+	// The caller's role or key prefixes do not permit the request. Narrow the request, or change
+	// the caller's entry in the access list. On HTTP, `caller` shows that entry.
+	ReasonPermissionDenied
+	// The request needs a format version that the nodes in `members_behind` do not support. Upgrade
+	// these nodes, and retry.
+	ReasonMembersBehind
+	// The revision has left the history, which now begins at `oldest_revision`. Read the keys again
+	// at the current revision. To continue a watch, watch from that revision plus one.
+	ReasonCompacted
+	// The store has only reached `newest_revision`. Read at that revision, or retry later.
+	ReasonFutureRevision
+	// A `Range` call on gRPC asked for a page above `response_bytes_max`. Ask for less.
+	ReasonResponseTooLarge
+	// The transaction has more compares and operations than `kv.txn-operations-max`, is nested too
+	// deeply, or has too many bytes. Split it, or raise that limit with `lockstep kv limits`.
+	ReasonTxnTooLarge
+	// The request key was already used for a different request. Use a new key for each write.
+	ReasonRequestKeyReused
+	// The store has reached its limit on request keys. Retry after a delay, write in a session
+	// instead, or raise the limit with `lockstep kv limits`.
+	ReasonRequestKeysFull
+	// The lease has expired, was revoked, or was never granted. Its keys are gone. Grant a new
+	// lease, and write the keys again.
+	ReasonLeaseNotFound
+	// A lease with the requested id exists. If this request was a retry, the earlier attempt has
+	// probably granted it. Otherwise choose another id, or let the store choose one.
+	ReasonLeaseExists
+	// The store has reached its limit on leases. Revoke some, retry when some have expired, or
+	// raise the limit with `lockstep kv limits`.
+	ReasonLeasesFull
+	// The node has reached `server.watchers-max`, or the watches' share of its memory. Watch on
+	// another node, or watch one range instead of many keys.
+	ReasonWatchersFull
+	// A put in a transaction asked to keep the value or lease of an absent key. Write it first.
+	ReasonKeyNotFound
+	// The watch began on another cluster, usually a deleted one with the same addresses. List the
+	// keys again, and start a new watch. A restored cluster reports `compacted` instead.
+	ReasonOtherCluster
 
 	ReasonsEnd // one above the API's highest reason
 )

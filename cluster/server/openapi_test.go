@@ -438,9 +438,9 @@ func requireResolvable(t *testing.T, s spec, v any) {
 // allFailures are all that an operation can fail by.
 var allFailures = append([]*service.Failure{service.FailRateLimited}, service.Failures[1:]...)
 
-// Every reason of the protocol has a failure, and docs/errors.md lists it with its gRPC code.
+// Every reason of the protocol has a failure, and docs/api.md lists it with its gRPC code.
 func TestReasonsAreDocumented(t *testing.T) {
-	text, err := os.ReadFile("../../docs/errors.md")
+	text, err := os.ReadFile("../../docs/api.md")
 	require.NoError(t, err)
 	of := map[kvpb.Reason]*service.Failure{}
 	for _, f := range allFailures {
@@ -455,6 +455,6 @@ func TestReasonsAreDocumented(t *testing.T) {
 		code := strings.ToUpper(regexp.MustCompile("([a-z])([A-Z])").ReplaceAllString(of[reason].Code.String(),
 			"${1}_$2"))
 		entry := fmt.Sprintf("gRPC `%s`, reason `%s`.", code, strings.TrimPrefix(name, "REASON_"))
-		require.Contains(t, string(text), entry, "docs/errors.md")
+		require.Contains(t, string(text), entry, "docs/api.md")
 	}
 }

@@ -7,36 +7,43 @@ info:
     name: MIT
     identifier: MIT
   description: |
-    Keys and values are arbitrary bytes. A key is everything behind `/v1/` in the request target, percent-decoded once and
-    never cleaned: `a//b`, `..`, `a/` and `%00` are keys of their own. The query is no part of it.
+    Every node serves this API, and any node accepts any request. Keys and values are arbitrary bytes.
 
-    An operation has one of three outcomes. Done: a status below 300, or 304, 404, 412. Refused: it had no effect and
-    never will; every other status but 504 and 500. Unknown: it may or may not take effect; 504 and 500. A broken connection is unknown, too.
+    A request has one of three outcomes. It is done if the store has evaluated it, even if the key was absent (404) or a
+    condition did not hold (304, 412). The outcome of a write is unknown after 500, 504 or a broken connection. After
+    any other error the request was refused: it had no effect, and never will.
 
-    Every evaluated operation carries the store's revision in `Lockstep-Revision`. A revision counts writes, over all keys.
-    A key's mod revision is its `ETag`.
+    HTTP clients and proxies may repeat a PUT or DELETE on their own when a connection breaks. Only a write with a
+    `Lockstep-Request-Key` or in a session takes effect once, however often it arrives.
+    Without either, disable retries in the client and in every proxy: `retries=False` in urllib3,
+    `proxy_next_upstream off` in nginx, and `retries: {attempts: 0}` in Istio.
 
-    Errors are problem documents (RFC 9457), whose `effect` is `none` or `unknown`. A method that a path does not take gets
-    405 with `Allow`. A request line with headers that are too long gets 431, one that is no HTTP gets 400, both as plain text.
+    A follower forwards writes to the leader, and serves linearizable reads itself. It responds with 307 and the
+    leader's address only if `server.writes` or `server.follower-reads` is set to make it do so. Most clients drop the
+    token when they follow a redirect, and cannot send a streamed body again.
 
-    Send writes to any node. One that does not lead forwards them to the leader, or, if it is configured so, answers 307 with the leader's address.
+    The node responds with 400 to an unknown or repeated query parameter, to parameters in the body, and to a write with
+    an unknown `Lockstep-` header. In a query, a plus sign means a space, so write `%2B` for a plus sign in a key. A
+    semicolon, and quotes around a key, must be percent-encoded too.
 
-    HTTP clients and proxies may send a PUT or DELETE again on their own when a connection breaks. A write with a `Lockstep-Request-Key`, or in
-    a session, takes effect once however often it arrives.
+    If the node has an access list, send a token as `Authorization: Bearer TOKEN`, or present a client certificate. If a
+    proxy needs `Authorization` for its own password, send `Lockstep-Token: TOKEN` instead.
 servers:
   - url: /
     description: this node
 tags:
   - name: keys
-    description: Reading and writing keys.
+    description: These routes read, write and watch keys.
   - name: leases
-    description: Keys that are deleted when their holder stops renewing them.
+    description: A lease deletes its keys when its time to live (TTL) passes without a keep-alive.
   - name: sessions
-    description: Writes that take effect once, however often they are sent.
+    description: Within a session, a write takes effect once, however often it is sent.
   - name: probes
-    description: For load balancers and orchestrators.
+    description: |
+      These routes are for load balancers and orchestrators. The node's admin address also serves `/livez` and
+      `/readyz`, without TLS, and lists its other paths at `/`.
   - name: description
-    description: What this API is.
+    description: These routes serve this description and the key browser.
 paths:
   /v1/{key}:
     parameters:
@@ -80,7 +87,7 @@ paths:
       operationId: head
       tags: [keys]
       summary: Read a key without its value
-      description: As GET, without a body. Content-Length is the value's length.
+      description: This is a GET without the body. `Content-Length` is the length of the value.
       parameters:
         - $ref: "#/components/parameters/keyRevision"
         - $ref: "#/components/parameters/consistency"
@@ -116,17 +123,22 @@ paths:
       tags: [keys]
       summary: Write a key
       description: |
-        The body is the value, as it is; its content type is not kept. Send `Content-Length` (0 for an empty value) or a chunked body.
+        The body is the value. The node stores it byte for byte, and does not keep its content type. The request needs a
+        `Content-Length` (0 for an empty value) or a chunked body.
       parameters:
         - $ref: "#/components/parameters/ifMatch"
         - $ref: "#/components/parameters/ifNoneMatchWrite"
         - name: lease
           in: query
-          description: Attach the key to this lease. Without it the key belongs to none.
+          description: Attach the key to this lease. A PUT without `lease` or `ttl` detaches the key from its lease.
           schema: { type: string, pattern: "^[1-9][0-9]*$" }
         - name: ttl
           in: query
-          description: Attach the key to a new lease with this time to live, such as `10s`. Lockstep-Lease has its number. The lease is removed when the key is written again or deleted.
+          description: |
+            Attach the key to a new lease with this time to live, such as `10s`. The header `Lockstep-Lease` returns its
+            id. The store removes that lease when the key is written again or deleted, unless another put has attached a
+            key to it. A retry in a session or with a request key renews the lease and returns the first result, even if
+            the key has expired in the meantime.
           schema: { type: string }
         - $ref: "#/components/parameters/session"
         - $ref: "#/components/parameters/sequence"
@@ -140,7 +152,7 @@ paths:
             schema: { type: string, format: binary, description: the value's bytes }
       responses:
         "200":
-          description: The key existed and has the new value.
+          description: The key existed, and was overwritten.
           headers:
             ETag: { $ref: "#/components/headers/etag" }
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
@@ -149,7 +161,7 @@ paths:
             Lockstep-Lease: { $ref: "#/components/headers/lease" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
         "201":
-          description: The key is new.
+          description: The key was created.
           headers:
             ETag: { $ref: "#/components/headers/etag" }
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
@@ -176,7 +188,7 @@ paths:
     delete:
       operationId: delete
       tags: [keys]
-      summary: Remove a key
+      summary: Delete a key
       parameters:
         - $ref: "#/components/parameters/ifMatch"
         - $ref: "#/components/parameters/session"
@@ -186,7 +198,7 @@ paths:
         - $ref: "#/components/parameters/requestId"
       responses:
         "204":
-          description: The key does not exist now, whether or not it did.
+          description: The key is gone, whether or not it existed.
           headers:
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
@@ -207,50 +219,57 @@ paths:
       tags: [keys]
       summary: List keys
       description: |
-        Keys with their values, ordered byte by byte, all of them at one revision. The document has a line for each key and is sent while it is read:
-        neither side holds all of it. If it ends before its last brace, it is not complete.
+        Returns keys with their values, sorted byte by byte and all read at the same revision. The node streams the
+        response, with one line for each key. If it cannot finish, it breaks the connection, so a response without its
+        closing brace is incomplete. An empty `prefix`, `from` or `to` sets no bound.
       parameters:
         - name: prefix
           in: query
-          description: Only keys that begin with it.
+          description: Only keys that begin with this prefix.
           schema: { type: string }
         - name: from
           in: query
-          description: Only this key and those after it.
+          description: Only keys from this one on (inclusive).
           schema: { type: string }
         - name: to
           in: query
-          description: Only keys before this one.
+          description: Only keys before this one (exclusive).
           schema: { type: string }
         - name: limit
           in: query
-          description: How many keys to return at most. If there are more, `next` has the path and query of the following ones.
+          description: |
+            Return at most this many keys. If there are more, `next` is the path and query of the next page, at the same
+            revision.
           schema: { type: integer, minimum: 1 }
         - name: skip
           in: query
-          description: Leave out the first keys. `next` uses it after a key that is too long for a query.
+          description: |
+            Omit this many keys at the start. The node still has to read them, so prefer `from`. `next` uses `skip` if a
+            key is too long for a query.
           schema: { type: integer, minimum: 1 }
         - name: revision
           in: query
-          description: Read at this revision instead of the newest.
+          description: Return the keys as they were at this revision.
           schema: { type: integer, format: int64, minimum: 1 }
         - name: order
           in: query
+          description: With `descending`, the last keys come first.
           schema: { type: string, enum: [ascending, descending], default: ascending }
         - name: only
           in: query
-          description: "`keys`: without values. `count`: only their number."
+          description: Return the keys without their values, or only their number.
           schema: { type: string, enum: [keys, count] }
         - name: encoding
           in: query
           description: |
-            `text`: keys and values are text, and only those that are no UTF-8 are in `key_base64` and `value_base64`. `base64`: all of them are there.
+            With `base64`, all keys and values are returned as `key_base64` and `value_base64`. With `text`, only those
+            that are not UTF-8 are returned that way.
           schema: { type: string, enum: [text, base64], default: text }
         - $ref: "#/components/parameters/consistency"
         - $ref: "#/components/parameters/requestId"
       responses:
         "200":
-          description: The keys, if there are any.
+          description: The keys, which may be none.
           headers:
             Lockstep-Instance: { $ref: "#/components/headers/instance" }
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
@@ -269,20 +288,22 @@ paths:
     delete:
       operationId: deleteRange
       tags: [keys]
-      summary: Delete keys
-      description: Deletes all keys of a range together. It needs at least one parameter, and refuses empty ones; `from=%00` selects all keys.
+      summary: Delete a range of keys
+      description: |
+        Deletes all keys of a range under one revision. The request needs at least one bound, and none may be empty, so
+        that an unset variable cannot delete everything. `from=%00` selects all keys.
       parameters:
         - name: prefix
           in: query
-          description: Only keys that begin with it.
+          description: Only keys that begin with this prefix.
           schema: { type: string }
         - name: from
           in: query
-          description: Only this key and those after it.
+          description: Only keys from this one on (inclusive).
           schema: { type: string }
         - name: to
           in: query
-          description: Only keys before this one.
+          description: Only keys before this one (exclusive).
           schema: { type: string }
         - $ref: "#/components/parameters/session"
         - $ref: "#/components/parameters/sequence"
@@ -291,7 +312,7 @@ paths:
         - $ref: "#/components/parameters/requestId"
       responses:
         "200":
-          description: None of these keys exists now.
+          description: The keys are gone.
           headers:
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
@@ -314,8 +335,13 @@ paths:
       tags: [keys]
       summary: Apply a transaction
       description: |
-        If all compares hold, the operations of `success` take effect, otherwise those of `failure`: all of them under one revision, or none. Members with
-        keys and values are text; for other bytes there are `key_base64`, `value_base64` and so on. The body may also be in the command line's short form.
+        If all compares hold, the store applies the operations of `success`, and otherwise those of `failure`. All
+        writes get the same revision. Each operation sees the writes of the operations before it. No key may be put
+        twice, or both put and deleted.
+
+        The body is JSON or the short form of `lockstep kv txn`, in UTF-8 or UTF-16. In JSON, bytes that are not UTF-8
+        go into `key_base64`, `value_base64` and so on. The node refuses unknown, repeated and `null` members. A lease id in hexadecimal needs
+        `0x` if it contains no letter.
       parameters:
         - $ref: "#/components/parameters/session"
         - $ref: "#/components/parameters/sequence"
@@ -331,7 +357,7 @@ paths:
             schema: { type: string }
       responses:
         "200":
-          description: It was evaluated; `succeeded` says which operations took effect.
+          description: The store has evaluated the transaction. `succeeded` says whether the compares held.
           headers:
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
@@ -355,11 +381,12 @@ paths:
     post:
       operationId: compact
       tags: [keys]
-      summary: Give the memory of old revisions back
+      summary: Drop old revisions to free their memory
       parameters:
         - name: revision
           in: query
-          description: The oldest revision that stays readable; by default the newest one.
+          description: |
+            The oldest revision that stays readable. The default is the newest one, which drops the entire history.
           schema: { type: integer, format: int64, minimum: 1 }
         - $ref: "#/components/parameters/requestId"
       responses:
@@ -384,8 +411,10 @@ paths:
     get:
       operationId: getLimits
       tags: [keys]
-      summary: Read the limits in the store's state
-      description: Those on the history, on transactions and on request keys. Until the cluster has stored limits, they are those with which the node is configured.
+      summary: Read the shared limits
+      description: |
+        The limits on the history, transactions, request keys and leases are replicated with the data, so that all nodes
+        enforce the same values. Until the cluster has stored limits, the node returns those of its configuration.
       parameters:
         - $ref: "#/components/parameters/requestId"
       responses:
@@ -399,8 +428,8 @@ paths:
     put:
       operationId: setLimits
       tags: [keys]
-      summary: Change the limits in the store's state
-      description: Limits that the body leaves out stay as they are. The others count on all nodes from now on.
+      summary: Change the shared limits
+      description: Changes the limits that the body names, on all nodes at once. The other limits stay as they are.
       parameters:
         - $ref: "#/components/parameters/requestId"
       requestBody:
@@ -425,9 +454,24 @@ paths:
       tags: [keys]
       summary: Watch changes
       description: |
-        Changes of a key or range in the order of their revisions, each once, for as long as the client reads. There is a line, or an event, for each
-        revision; the first says where the watch begins. The last one has an `error`, unless the connection breaks. To resume, on any node, watch from
-        the revision after the last one that came.
+        Streams the changes of a key or range, each exactly once and in the order of the revisions. Each revision is one
+        line of JSON. The first line comes at once, has no changes, and states the revision after which the watch
+        begins. If the changes of one revision exceed 1 MiB, they take several lines, and each except the last has
+        `more`.
+
+        If the connection breaks, watch again on any node, from the last complete revision plus one. If the node ends
+        the watch, the last line has an `error`, and you can resume from its `resume_revision`. After `compacted` or
+        `other-cluster`, list the keys again and watch from the list's revision plus one.
+
+        The node ends a watch if its client stops reading, or if the access list no longer permits its keys. A watch of
+        a single key can usually resume from a revision that the store has dropped automatically, if the key already
+        existed and did not change in the dropped part of the history.
+
+        With `Accept: text/event-stream`, the lines are server-sent events whose ids are revisions, so a browser's
+        `EventSource` resumes automatically. An `EventSource` gives up after any status other than 200, including a
+        proxy's 502. The node therefore sends 409, 410, 429 and 503 as an `end` event with the status 200. The browser
+        then reconnects. After `compacted` or `other-cluster`, that request gets the real status, which closes the
+        `EventSource`.
       parameters:
         - name: key
           in: query
@@ -435,51 +479,56 @@ paths:
           schema: { type: string, minLength: 1 }
         - name: prefix
           in: query
-          description: Only keys that begin with it.
+          description: Only keys that begin with this prefix.
           schema: { type: string }
         - name: from
           in: query
-          description: Only this key and those after it.
+          description: Only keys from this one on (inclusive).
           schema: { type: string }
         - name: to
           in: query
-          description: Only keys before this one.
+          description: Only keys before this one (exclusive).
           schema: { type: string }
         - name: revision
           in: query
-          description: The first revision whose changes are wanted. Default, the next one.
+          description: Begin with the changes of this revision. The default is the next revision.
           schema: { type: integer, format: int64, minimum: 1 }
         - name: instance
           in: query
-          description: The `Lockstep-Instance` of the watch or list that this one continues. Another cluster refuses it with 409.
+          description: |
+            The `Lockstep-Instance` of the list or watch that this watch continues. Always pass it when you resume.
+            Without it, a cluster that was deleted and created again would silently wait until it reaches your revision.
           schema: { type: string, pattern: "^[1-9][0-9]*-[0-9a-f]{32}$" }
         - name: only
           in: query
+          description: Report only this kind of change.
           schema: { type: string, enum: [puts, deletes] }
         - name: previous
           in: query
-          description: "`true`: with what each key had before."
+          description: Also report what each key had before the change.
           schema: { type: boolean, default: false }
         - name: progress
           in: query
           description: |
-            `true`: also lines without changes, from time to time, so that a watch of keys that rarely change can be resumed from a recent revision. Events
-            always have them. Without the parameter such a line comes after 30 s of silence, so that proxies keep the connection. `false`: never.
+            With `true`, the node regularly sends a line without changes, so that a watch of rarely changed keys can
+            resume from a recent revision. Server-sent events always have these lines. By default the node sends one
+            after 30 s of silence, so that proxies keep the connection open. With `false`, it sends none after the
+            first.
           schema: { type: boolean }
         - name: encoding
           in: query
-          description: As in lists.
+          description: This has the same meaning as in a list.
           schema: { type: string, enum: [text, base64], default: text }
         - name: Last-Event-ID
           in: header
-          description: The last revision that came, instead of an earlier `revision`, or the id of a final `end` event. Browsers send it by themselves.
+          description: |
+            The id of the last event, which a browser sends when it reconnects. The watch resumes after that revision,
+            unless `revision` is later.
           schema: { type: string, pattern: "^(0|[1-9][0-9]*|compacted|other-cluster)$" }
         - $ref: "#/components/parameters/requestId"
       responses:
         "200":
-          description: |
-            The changes. With `Accept` text/event-stream they are server-sent events, whose ids are revisions. Then 409, 410, 429 and 503 come as
-            an `end` event with status 200, since a browser neither retries nor shows another status.
+          description: The stream of changes.
           headers:
             Lockstep-Instance: { $ref: "#/components/headers/instance" }
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
@@ -500,24 +549,28 @@ paths:
       operationId: grantLease
       tags: [leases]
       summary: Grant a lease
-      description: It ends when its time to live has passed since the grant or the last keep-alive. Then its keys are deleted, under one revision.
+      description: |
+        The lease expires when its time to live has passed since the grant or the last keep-alive. The store then
+        deletes its keys under one revision. This route takes no request key. To retry it safely, choose a random id
+        with `lease`: a second copy then gets `lease-exists`.
       parameters:
         - name: ttl
           in: query
           required: true
-          description: The time to live, such as `10s` or `5m`.
+          description: |
+            The time to live, such as `10s` or `5m`. The store raises one below `kv.lease-time-min` to that minimum.
           schema: { type: string }
         - name: lease
           in: query
-          description: The number that it is to have. By default the store chooses one.
+          description: The id of the new lease. By default the store chooses one.
           schema: { type: string }
         - $ref: "#/components/parameters/requestId"
       responses:
         "201":
-          description: The lease exists.
+          description: The lease was granted.
           headers:
             Location:
-              description: Where it is.
+              description: The path of the lease.
               schema: { type: string }
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
@@ -545,7 +598,7 @@ paths:
           schema: { type: string }
         - name: limit
           in: query
-          description: The greatest number of leases in the page. The default is 1,000, and a higher limit counts as 1,000.
+          description: Return at most this many leases.
           schema: { type: integer, format: int64, minimum: 1 }
         - name: details
           in: query
@@ -572,7 +625,7 @@ paths:
       - name: lease
         in: path
         required: true
-        description: The lease, a decimal number, or a hexadecimal one as etcdctl prints it.
+        description: The id of the lease, in decimal, or in hexadecimal as etcdctl prints it, optionally with `0x`.
         schema: { type: string }
     get:
       operationId: getLease
@@ -582,7 +635,7 @@ paths:
         - $ref: "#/components/parameters/requestId"
       responses:
         "200":
-          description: The time that it has left, and the first 1,000 of its keys.
+          description: The time that the lease has left, and its first 1,000 keys.
           headers:
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
@@ -600,12 +653,12 @@ paths:
       operationId: revokeLease
       tags: [leases]
       summary: Revoke a lease
-      description: Ends it now, and deletes its keys under one revision.
+      description: Removes the lease at once, and deletes its keys under one revision.
       parameters:
         - $ref: "#/components/parameters/requestId"
       responses:
         "200":
-          description: The lease has ended.
+          description: The lease and its keys are gone.
           headers:
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
@@ -625,8 +678,11 @@ paths:
     post:
       operationId: keepAlive
       tags: [leases]
-      summary: Keep a lease alive
-      description: It lasts for at least its time to live from when the request was sent.
+      summary: Renew a lease
+      description: |
+        The lease then lasts for at least its time to live, counted from when the request was sent. Success does not
+        prove that a key still exists, since a client may have deleted it. Unlike other writes, a keep-alive fails soon
+        after its node has lost the leader. Repeat it at another node.
       parameters:
         - $ref: "#/components/parameters/requestId"
       responses:
@@ -651,6 +707,10 @@ paths:
       operationId: openSession
       tags: [sessions]
       summary: Open a session
+      description: |
+        Send the id of the session and a sequence number with each write. A session can have up to `window`
+        unacknowledged writes, which may arrive in any order. If you never send `Lockstep-Acknowledged`, the window
+        fills up and the store refuses further writes.
       parameters:
         - $ref: "#/components/parameters/nonce"
         - $ref: "#/components/parameters/requestId"
@@ -659,10 +719,10 @@ paths:
           description: The session is open.
           headers:
             Location:
-              description: Where to close it.
+              description: The path at which to close the session.
               schema: { type: string }
             Lockstep-Session:
-              description: The session.
+              description: The id of the session.
               schema: { type: string, pattern: "^[1-9][0-9]*$" }
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
@@ -681,7 +741,7 @@ paths:
       - name: session
         in: path
         required: true
-        description: The session, a decimal number.
+        description: The id of the session.
         schema: { type: string, pattern: "^[1-9][0-9]*$" }
     delete:
       operationId: closeSession
@@ -691,7 +751,7 @@ paths:
         - $ref: "#/components/parameters/requestId"
       responses:
         "204":
-          description: The session is closed and its results are forgotten.
+          description: The session is closed, and the store has dropped its results.
           headers:
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
@@ -707,8 +767,10 @@ paths:
     get:
       operationId: livez
       tags: [probes]
-      summary: Is the process alive?
-      description: Asks nothing of the cluster, so that losing a quorum gets no process restarted.
+      summary: Check that the process is alive
+      description: |
+        Use this for liveness and startup probes. It does not depend on the cluster, so the loss of a quorum restarts no
+        process.
       responses:
         "200":
           description: The process serves.
@@ -718,14 +780,18 @@ paths:
     get:
       operationId: readyz
       tags: [probes]
-      summary: Can this node serve operations?
+      summary: Check that the node can serve requests
+      description: |
+        Use this for readiness probes, and between the nodes of a rolling restart. A node is ready if it is not
+        stopping, has asked the leader what is committed within the last six election timeouts, and has applied all of
+        that. Without a quorum, no node is ready.
       responses:
         "200":
-          description: A leader is known and this node is caught up.
+          description: The node is ready.
           content:
             text/plain: {}
         "503":
-          description: It cannot now; the body says why.
+          description: The node is not ready, and the body says why.
           headers:
             Retry-After: { $ref: "#/components/headers/retryAfter" }
           content:
@@ -734,15 +800,15 @@ paths:
     get:
       operationId: healthz
       tags: [probes]
-      summary: As readyz, with a body for programs
+      summary: Check readiness, with details in JSON
       responses:
         "200":
-          description: A leader is known and this node is caught up.
+          description: The node is ready.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Health" }
         "503":
-          description: It cannot serve now.
+          description: The node is not ready.
           headers:
             Retry-After: { $ref: "#/components/headers/retryAfter" }
           content:
@@ -752,40 +818,41 @@ paths:
     get:
       operationId: openapiYaml
       tags: [description]
-      summary: This description as YAML
+      summary: Get this description as YAML
       responses:
         "200":
-          description: OpenAPI 3.1.
+          description: The document, in OpenAPI 3.1.
           content:
             application/yaml: {}
   /openapi.json:
     get:
       operationId: openapiJson
       tags: [description]
-      summary: This description as JSON
+      summary: Get this description as JSON
       responses:
         "200":
-          description: OpenAPI 3.1.
+          description: The document, in OpenAPI 3.1.
           content:
             application/json: {}
   /docs/:
     get:
       operationId: docs
       tags: [description]
-      summary: This description for people
+      summary: Get this description as a web page
       responses:
         "200":
-          description: A page that needs nothing from elsewhere.
+          description: The page, which works offline.
           content:
             text/html: {}
   /ui/:
     get:
       operationId: keyBrowser
       tags: [description]
-      summary: The key browser, a page that shows and edits the keys
+      summary: Open the key browser
       responses:
         "200":
-          description: A page without data. Its scripts use this API, and ask for a token if the node needs one.
+          description: |
+            A page that shows and edits keys. Its scripts use this API, and ask for a token if the node needs one.
           headers:
             X-Frame-Options: { description: No other page may frame this one., schema: { type: string } }
             Referrer-Policy: { description: Links send no referrer., schema: { type: string } }
@@ -795,16 +862,16 @@ paths:
     get:
       operationId: index
       tags: [description]
-      summary: A list of the paths
+      summary: List the paths
       responses:
         "200":
-          description: Text.
+          description: The list, as plain text.
           headers:
             Vary: { description: The response depends on `Accept`., schema: { type: string } }
           content:
             text/plain: {}
         "302":
-          description: The request accepts `text/html`, so it is sent to the key browser.
+          description: The request accepts `text/html`, so the node redirects it to the key browser.
           headers:
             Location: { description: "`ui/`", required: true, schema: { type: string } }
             Vary: { description: The response depends on `Accept`., schema: { type: string } }
@@ -819,7 +886,7 @@ components:
     token:
       type: http
       scheme: bearer
-      description: Needed where the node has a list of callers, unless a client certificate is on it.
+      description: A node with an access list needs a token, unless the client presents a certificate that is on the list.
     tokenHeader:
       type: apiKey
       in: header
@@ -833,94 +900,107 @@ components:
       in: path
       required: true
       description: |
-        The key, percent-encoded. Nodes also take slashes as they are, but OpenAPI has no template for a path with more of them: gateways and
-        generated clients that go by this document need `%2F`, and so do clients that clean paths, wherever the key has segments that are empty, `.` or `..`.
+        The key is everything between `/v1/` and the query, percent-decoded once. The node does not normalize it, so
+        `a//b`, `a/` and `a/../b` are different keys, while `a/b` and `a%2Fb` are the same. Many clients remove the
+        segments `.` and `..` from a path, so escape the slashes next to them as `%2F`. Clients that are generated from
+        this description must escape all slashes.
       schema: { type: string, minLength: 1 }
     keyRevision:
       name: revision
       in: query
-      description: Read the key as it was at this revision of the store. Without it, the current state is read.
+      description: Read the key as it was at this revision of the store.
       schema: { type: integer, format: int64, minimum: 1 }
     consistency:
       name: consistency
       in: query
       description: |
-        `linearizable`: the result reflects every write that was acknowledged before. `stale`: what this node has, however old.
+        A linearizable read sees every write that was acknowledged before it began. A stale read returns what this node
+        has applied, which may be arbitrarily old.
       schema: { type: string, enum: [linearizable, stale], default: linearizable }
     ifMatch:
       name: If-Match
       in: header
       description: |
-        The operation is done only if the key has this entity tag, or exists (`*`). A write takes one tag, a read a list.
+        Proceed only if the key has this `ETag`, or with `*` if it exists. Otherwise the status is 412. A write takes
+        one tag, and a read takes a list. A read of an absent key gets 404, whatever its condition.
       schema: { type: string }
     ifNoneMatchRead:
       name: If-None-Match
       in: header
-      description: 304 instead of the value if the key has one of these entity tags, or exists (`*`).
+      description: |
+        On a read: respond with 304 instead of the value if the key has one of these tags, or with `*` if it exists.
       schema: { type: string }
     ifNoneMatchWrite:
       name: If-None-Match
       in: header
-      description: "`*`: the write is done only if the key does not exist."
+      description: "On a write: proceed only if the key does not exist. Otherwise the status is 412."
       schema: { type: string, const: "*" }
     session:
       name: Lockstep-Session
       in: header
-      description: The session in which the write takes effect once. Goes with Lockstep-Sequence.
+      description: The id of the session within which the write takes effect once. It requires `Lockstep-Sequence`.
       schema: { type: string, pattern: "^[1-9][0-9]*$" }
     sequence:
       name: Lockstep-Sequence
       in: header
-      description: A number from 1 that is used for one command of the session, and again only to send that command again.
+      description: |
+        The number of this write in its session, starting at 1. A retry must have the same number, key, value and
+        condition.
       schema: { type: string, pattern: "^[1-9][0-9]*$" }
     acknowledged:
       name: Lockstep-Acknowledged
       in: header
-      description: Every sequence number below this one is done with. A request that still arrives under one is refused.
+      description: |
+        The client no longer needs the results of the writes below this number. The store drops them, and refuses late
+        copies of these writes. The number may not exceed the request's own sequence number.
       schema: { type: string, pattern: "^(0|[1-9][0-9]*)$" }
     requestKey:
       name: Lockstep-Request-Key
       in: header
       description: |
-        A random text for this request alone. Copies of the request with the same key take effect once, and get the first one's result. Not in a session.
+        A new random string of up to 128 bytes for each write. All copies of the request take effect once, and get the
+        first result, as long as the store remembers the key (`kv.request-key-time`). It cannot be combined with a
+        session. The header `Idempotency-Key` has no effect.
       schema: { type: string, minLength: 1, maxLength: 128 }
     nonce:
       name: Lockstep-Nonce
       in: header
       description: |
-        16 random bytes as hexadecimal digits. A request that is sent again with the same nonce opens one session. Without
-        the header every request opens a session of its own.
+        16 random bytes in hexadecimal, which make it safe to retry the opening. Requests with the same nonce open the
+        same session. Without a nonce, each request opens a new one.
       schema: { type: string, pattern: "^[0-9a-fA-F]{32}$" }
     requestId:
       name: X-Request-Id
       in: header
-      description: Echoed and logged, if it has at most 128 letters, digits and `-_.~:/+=@,`. Otherwise one is made.
+      description: |
+        The id under which the node logs errors of this request. It may have up to 128 letters, digits and characters of
+        `-_.~:/+=@,`. Otherwise the node generates one.
       schema: { type: string, maxLength: 128 }
   headers:
     etag:
-      description: The key's mod revision, quoted. A strong entity tag.
+      description: The key's mod revision, in quotes.
       required: true
       schema: { type: string, pattern: '^"[1-9][0-9]*"$' }
     revision:
-      description: The store's revision at which the operation was evaluated.
+      description: The store's revision when it evaluated the request.
       required: true
       schema: { type: string, pattern: "^(0|[1-9][0-9]*)$" }
     instance:
-      description: Identifies the node's directory, and so its cluster. Pass it to a watch as `instance`.
+      description: Identifies the node's data directory, and thus its cluster. Pass it to a watch as `instance`.
       schema: { type: string, pattern: "^[1-9][0-9]*-[0-9a-f]{32}$" }
     createRevision:
       description: The revision at which the key was created.
       required: true
       schema: { type: string, pattern: "^[1-9][0-9]*$" }
     version:
-      description: How many times the key was written since it was created, from 1.
+      description: How often the key was written since it was created. A new key has version 1.
       required: true
       schema: { type: string, pattern: "^[1-9][0-9]*$" }
     lease:
-      description: The lease with which the key ends, if it has one.
+      description: The id of the key's lease, if it has one.
       schema: { type: string, pattern: "^[1-9][0-9]*$" }
     retryAfter:
-      description: Seconds.
+      description: How many seconds to wait before a retry.
       required: true
       schema: { type: string, pattern: "^[1-9][0-9]*$" }
     requestId:
@@ -929,7 +1009,7 @@ components:
       schema: { type: string }
   responses:
     limits:
-      description: All limits, as they are now.
+      description: The current limits.
       headers:
         Lockstep-Revision: { $ref: "#/components/headers/revision" }
         X-Request-Id: { $ref: "#/components/headers/requestId" }
@@ -937,7 +1017,7 @@ components:
         application/json:
           schema: { $ref: "#/components/schemas/Limits" }
     notModified:
-      description: The key has one of the entity tags.
+      description: The key matches `If-None-Match`.
       headers:
         ETag: { $ref: "#/components/headers/etag" }
         Lockstep-Revision: { $ref: "#/components/headers/revision" }
@@ -946,7 +1026,7 @@ components:
         Lockstep-Lease: { $ref: "#/components/headers/lease" }
         X-Request-Id: { $ref: "#/components/headers/requestId" }
     redirect:
-      description: Another node leads. No effect here; send the same request to the address in Location.
+      description: Refused. Another node leads, so send the same request to the URL in `Location`.
       headers:
         Location:
           description: The same path and query at the leader's public address.
@@ -957,7 +1037,7 @@ components:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
     invalid:
-      description: Refused. The key is empty or not percent-encoded, or headers or query are not valid or do not fit together.
+      description: Refused. The request is malformed, and `detail` states what to correct.
       headers: &errorHeaders
         X-Request-Id: { $ref: "#/components/headers/requestId" }
       content: *problem
@@ -972,23 +1052,23 @@ components:
       headers: *errorHeaders
       content: *problem
     leaseExists:
-      description: Refused. A lease with this number exists, or some nodes run a release that does not know leases.
+      description: Refused. A lease with this id exists, or some nodes do not support leases.
       headers: *errorHeaders
       content: *problem
     sequence:
       description: |
-        Refused. The sequence number was acknowledged before, is too far ahead, or was used for another command; the request key was used for another
-        request; or some nodes run a release that does not know this operation.
+        Refused. The sequence number is acknowledged, too far ahead or already used, the request key is already used, or
+        some nodes do not support the request.
       headers: *errorHeaders
       content: *problem
     sessionExpired:
       description: |
-        The session is not known: closed, evicted or never opened. Nothing happened now; whether an earlier attempt under
-        the same number took effect is unknown.
+        Refused. The session was closed, was dropped, or never existed. If this request was a retry, the outcome of the
+        earlier attempt is unknown.
       headers: *errorHeaders
       content: *problem
     compacted:
-      description: Refused. The revision is no longer readable; `oldest_revision` is.
+      description: Refused. The revision has left the history, which now begins at `oldest_revision`.
       headers: *errorHeaders
       content: *problem
     otherCluster:
@@ -996,7 +1076,7 @@ components:
       headers: *errorHeaders
       content: *problem
     futureRevision:
-      description: Refused. The store has not reached the revision; `newest_revision` is its own.
+      description: Refused. The store has only reached `newest_revision`.
       headers: *errorHeaders
       content: *problem
     lengthRequired:
@@ -1005,8 +1085,8 @@ components:
       content: *problem
     conditionFailed:
       description: |
-        Done, without effect. The precondition does not hold; the headers are those of the key as it is, if it exists. On a write, an earlier copy of the
-        same request may have taken effect: see `earlier_attempt`.
+        Done, without effect. The condition does not hold. If the key exists, the headers show its current state. If the
+        body has `earlier_attempt`, an earlier copy of the same write may have taken effect.
       headers:
         ETag:
           description: The key's mod revision, if it exists.
@@ -1021,47 +1101,50 @@ components:
         X-Request-Id: { $ref: "#/components/headers/requestId" }
       content: *problem
     valueTooLong:
-      description: Refused. The value is longer than the limit (1 MiB by default).
+      description: Refused. The value is longer than `kv.value-bytes-max`.
       headers: *errorHeaders
       content: *problem
     keyTooLong:
-      description: Refused. The key is longer than the limit (1,024 bytes by default).
+      description: Refused. The key is longer than `kv.key-bytes-max`.
       headers: *errorHeaders
       content: *problem
     contentCoding:
-      description: Refused. Values are stored as they come; a Content-Encoding would be lost.
+      description: Refused. The node stores a body as it arrives, so it accepts no `Content-Encoding`.
       headers: *errorHeaders
       content: *problem
     overloaded:
-      description: Refused, no effect. A queue of this node is full.
+      description: Refused. The node is overloaded, or the client has exceeded a limit.
       headers: &retryHeaders
         Retry-After: { $ref: "#/components/headers/retryAfter" }
         X-Request-Id: { $ref: "#/components/headers/requestId" }
       content: *problem
     unavailable:
       description: |
-        Refused, no effect. No leader is known, leadership changed, this node is stopping, or the deadline passed before
-        the operation was taken up.
+        Refused. The node knows no leader or is stopping, the leader changed, or the deadline passed before the request
+        reached the log.
       headers: *retryHeaders
       content: *problem
     unauthenticated:
-      description: Refused, no effect. This node has a list of callers, and the request shows neither a token nor a certificate that is on it. A token goes into `Authorization` as a bearer token, or into `Lockstep-Token`; with that header the status is 403.
+      description: |
+        Refused. The request has no token or certificate that is on the node's access list. If the request has the
+        header `Lockstep-Token`, the status is 403 instead.
       headers:
         X-Request-Id: { $ref: "#/components/headers/requestId" }
         WWW-Authenticate:
-          description: How to say who calls.
+          description: Asks for a bearer token.
           schema: { type: string, pattern: '^Bearer realm="lockstep"' }
       content: *problem
     permissionDenied:
-      description: Refused, no effect. The caller's role or key prefix does not cover the operation.
+      description: Refused. The caller's role or key prefixes do not permit the request.
       headers: *errorHeaders
       content: *problem
     outcomeUnknown:
-      description: Unknown. The write may or may not take effect. Only a session makes it safe to send it again.
+      description: |
+        Unknown. The write may or may not take effect. It is safe to send again only in a session or with a request key.
       headers: *errorHeaders
       content: *problem
     full:
-      description: Refused, no effect. The limit on total data or the reserve of free disk is reached. Deletes go on.
+      description: Refused. The store has reached its limit on data, disk space, leases or request keys.
       headers: *retryHeaders
       content: *problem
   schemas:
@@ -1069,28 +1152,28 @@ components:
       type: object
       required: [type, title, status, effect, request_id]
       properties:
-        type: { type: string, description: what kind of problem it is; stable }
-        title: { type: string }
+        type: { type: string, description: "A stable URI that leads to the explanation of the error." }
+        title: { type: string, description: "A summary for people. Its wording may change." }
         status: { type: integer }
-        detail: { type: string }
-        reason: { type: string, description: the same reason as in gRPC's ErrorInfo }
-        effect: { type: string, enum: [none, unknown] }
-        request_id: { type: string }
+        detail: { type: string, description: "An explanation for people. Its wording may change." }
+        reason: { type: string, description: "The stable name that gRPC also uses. Errors that gRPC does not have lack it." }
+        effect: { type: string, enum: [none, unknown], description: "Whether this attempt may take effect." }
+        request_id: { type: string, description: "The id to search for in the node's log." }
         earlier_attempt:
           type: string
           enum: [unknown]
           description: |
-            On a write whose condition does not hold, outside of sessions: `effect` is about this copy of the request alone. If a client or proxy sent
-            it more than once, an earlier copy may have taken effect.
-        revision: { type: integer, format: int64, description: the store's revision at the evaluation }
-        mod_revision: { type: integer, format: int64, description: the key's; 0 when it does not exist }
-        oldest_revision: { type: integer, format: int64, description: the oldest that can be read }
-        newest_revision: { type: integer, format: int64, description: the store's }
-        resume_revision: { type: integer, format: int64, description: the first that a watch has not reported }
-        txn_operations_max: { type: integer, description: how many compares and operations a transaction may have }
+            Set if the condition of a write without a session or request key does not hold. If a client or proxy sent
+            the request more than once, an earlier copy may have taken effect.
+        revision: { type: integer, format: int64, description: "The store's revision when it evaluated the request." }
+        mod_revision: { type: integer, format: int64, description: "The key's mod revision, or 0 if the key does not exist." }
+        oldest_revision: { type: integer, format: int64, description: "The oldest revision that is readable." }
+        newest_revision: { type: integer, format: int64, description: "The store's current revision." }
+        resume_revision: { type: integer, format: int64, description: "The first revision that a watch has not reported completely." }
+        txn_operations_max: { type: integer, description: "How many compares and operations a transaction may have." }
         members_behind:
           type: array
-          description: nodes that run too old a release
+          description: The nodes that do not support the request.
           items: { type: integer, format: int64 }
         caller:
           type: object
@@ -1104,9 +1187,10 @@ components:
               items: { type: string }
             read_prefixes:
               type: array
-              description: further prefixes, which the caller may only read
+              description: Further prefixes, which the caller may only read.
               items: { type: string }
         leader:
+          description: The leader and its addresses, if the node knows them and they may help.
           type: object
           required: [node, term]
           properties:
@@ -1118,43 +1202,48 @@ components:
       type: object
       properties:
         compares:
+          description: The conditions, all of which must hold.
           type: array
           items: { $ref: "#/components/schemas/Compare" }
         success:
+          description: The operations to apply if all compares hold.
           type: array
           items: { $ref: "#/components/schemas/Operation" }
         failure:
+          description: The operations to apply otherwise.
           type: array
           items: { $ref: "#/components/schemas/Operation" }
     Compare:
       type: object
-      description: With nothing but a key it holds if that does not exist.
+      description: A compare that has only a key holds if that key does not exist.
       properties:
-        key: { type: string }
-        prefix: { type: string, description: instead of a key; it must hold for every key that begins so }
-        target: { type: string, enum: [version, create_revision, mod_revision, value, lease], default: version }
+        key: { type: string, description: "The key to test." }
+        prefix: { type: string, description: "Instead of `key`: the compare must hold for every key with this prefix." }
+        target: { type: string, enum: [version, create_revision, mod_revision, value, lease], default: version, description: "What to test. A key that does not exist has version 0." }
         relation: { type: string, enum: ["=", "!=", "<", ">"], default: "=" }
-        number: { type: integer, format: int64, default: 0 }
-        value: { type: string }
+        number: { type: integer, format: int64, default: 0, description: "What to compare a version, revision or lease with." }
+        value: { type: string, description: "What to compare the value with." }
     Operation:
       type: object
-      description: "It has one of these members."
+      description: An operation has exactly one of these members.
       properties:
-        put: { type: object, description: "`key`, `value`, `lease`; `keep_value` or `keep_lease` changes only the other one; `previous: true` returns what the key had" }
-        delete: { type: object, description: "`key` or `prefix`; `previous: true` returns what they had" }
-        range: { type: object, description: "`key` or `prefix`, `limit`, `reverse`, `keys_only`, `count_only`, `revision`" }
-        transaction: { type: object, description: a transaction within this one }
+        put: { type: object, description: "Writes `value` to `key`, optionally with a `lease`. `keep_value` or `keep_lease` leaves that part unchanged. With `previous`, it returns what the key had before." }
+        delete: { type: object, description: "Deletes a `key`, or all keys with a `prefix`. An empty `prefix` deletes all keys. With `previous`, it returns them." }
+        range: { type: object, description: "Reads a `key` or a `prefix`. Its options are `limit`, `reverse`, `keys_only`, `count_only` and `revision`." }
+        transaction: { type: object, description: "A nested transaction." }
     TxnResult:
       type: object
       required: [succeeded, revision, changed, results]
       properties:
-        succeeded: { type: boolean, description: "the compares held, so that `success` took effect" }
+        succeeded: { type: boolean, description: "The compares held, so the store applied `success`." }
         revision: { type: integer, format: int64 }
-        changed: { type: integer, format: int64, description: how many keys were written or deleted }
-        reads_unavailable: { type: boolean, description: it took effect as stated, but some or all of what it read is missing here }
+        changed: { type: integer, format: int64, description: "How many keys were written or deleted." }
+        reads_unavailable: { type: boolean, description: "The transaction took effect, but results of its reads are missing. They were too large, or the request was a retry and the store can no longer reproduce them." }
         results:
           type: array
-          description: "one for each operation that took effect, under its name: `previous`, `deleted`, `keys`, `count`"
+          description: |
+            One result for each operation that was applied. It has the name of the operation, and within that
+            `previous`, `deleted`, `keys` or `count`.
           items: { $ref: "#/components/schemas/Result" }
     Result:
       type: object
@@ -1171,36 +1260,36 @@ components:
       required: [revision, deleted]
       properties:
         revision: { type: integer, format: int64 }
-        deleted: { type: integer, format: int64, description: how many keys there were }
+        deleted: { type: integer, format: int64, description: "How many keys were deleted." }
     Compacted:
       type: object
       required: [revision, oldest_revision]
       properties:
         revision: { type: integer, format: int64 }
-        oldest_revision: { type: integer, format: int64, description: the oldest that can be read }
+        oldest_revision: { type: integer, format: int64, description: "The oldest revision that is readable." }
     Limits:
       type: object
       required: [] # a change has those that it changes
       properties:
-        history_bytes: { type: integer, format: int64, minimum: 0, description: how much of the latest writes stays readable at older revisions }
-        history_millis: { type: integer, format: int64, minimum: 0, description: for how long it does }
-        txn_operations: { type: integer, format: int64, minimum: 1, maximum: 4096, description: compares and operations in one transaction }
-        request_keys: { type: integer, format: int64, minimum: 0, maximum: 16777216, description: how many request keys are remembered at a time }
-        request_key_millis: { type: integer, format: int64, minimum: 0, description: for how long each is }
-        leases: { type: integer, format: int64, minimum: 0, maximum: 4194304, description: how many leases there may be }
-        lease_millis_min: { type: integer, format: int64, minimum: 1, description: the shortest time to live of one }
-        history_spare_bytes: { type: integer, format: int64, minimum: 0, description: "unless it is 0, history_bytes never end by age, and the history grows up to this size in unused memory; a change that sets history_bytes or lowers history_millis without naming it sets it to 0" }
+        history_bytes: { type: integer, format: int64, minimum: 0, description: "How many bytes of recent changes stay readable at older revisions." }
+        history_millis: { type: integer, format: int64, minimum: 0, description: "How long changes stay readable at older revisions." }
+        txn_operations: { type: integer, format: int64, minimum: 1, maximum: 4096, description: "How many compares and operations a transaction may have." }
+        request_keys: { type: integer, format: int64, minimum: 0, maximum: 16777216, description: "How many request keys the store remembers at a time." }
+        request_key_millis: { type: integer, format: int64, minimum: 0, description: "How long the store remembers a request key." }
+        leases: { type: integer, format: int64, minimum: 0, maximum: 4194304, description: "How many leases may exist at a time." }
+        lease_millis_min: { type: integer, format: int64, minimum: 1, description: "The shortest time to live of a lease." }
+        history_spare_bytes: { type: integer, format: int64, minimum: 0, description: "How much otherwise unused memory the history may take. If it is 0, the history is fixed: it ends at `history_bytes` or `history_millis`, whichever is reached first. A PUT that sets `history_bytes` or lowers `history_millis` also sets this to 0, unless it has a value for this, too." }
     List:
       type: object
       required: [revision, count]
       properties:
-        revision: { type: integer, format: int64, description: at which all of it was read }
-        count: { type: integer, format: int64, description: "how many keys there are, whatever the limit" }
+        revision: { type: integer, format: int64, description: "The revision at which all keys were read." }
+        count: { type: integer, format: int64, description: "How many keys the range has, regardless of `limit`." }
         keys:
           type: array
           items: { $ref: "#/components/schemas/Item" }
-        more: { type: boolean, description: there are more keys than the limit }
-        next: { type: string, description: path and query of the following keys }
+        more: { type: boolean, description: "The range has more keys than `limit`." }
+        next: { type: string, description: "The path and query of the next page." }
     Item:
       type: object
       required: [create_revision, mod_revision, version]
@@ -1210,9 +1299,9 @@ components:
         value: { type: string }
         value_base64: { type: string }
         create_revision: { type: integer, format: int64 }
-        mod_revision: { type: integer, format: int64, description: its ETag }
-        version: { type: integer, format: int64, description: "how many times the key was written since it was created, from 1" }
-        lease: { type: string, description: "with which the key ends, if it has one" }
+        mod_revision: { type: integer, format: int64, description: "The revision of the key's last write, which is also its `ETag`." }
+        version: { type: integer, format: int64, description: "How often the key was written since it was created." }
+        lease: { type: string, description: "The id of the key's lease, if it has one." }
     Changes:
       type: object
       required: []
@@ -1221,11 +1310,11 @@ components:
         changes:
           type: array
           items: { $ref: "#/components/schemas/Change" }
-        more: { type: boolean, description: the changes of this revision continue in the next line }
+        more: { type: boolean, description: "The changes of this revision continue in the next line." }
         error: { $ref: "#/components/schemas/Problem" }
     Change:
       type: object
-      description: "A key as it is, or `deleted` with the revision of that in `mod_revision`."
+      description: The new state of a key, or its deletion.
       required: [mod_revision]
       properties:
         key: { type: string }
@@ -1236,14 +1325,14 @@ components:
         mod_revision: { type: integer, format: int64 }
         version: { type: integer, format: int64 }
         lease: { type: string }
-        deleted: { type: boolean }
+        deleted: { type: boolean, description: "The key was deleted at `mod_revision`." }
         previous: { $ref: "#/components/schemas/Item" }
     Lease:
       type: object
       required: [lease, ttl_millis]
       properties:
         revision: { type: integer, format: int64 }
-        lease: { type: string, description: its number }
+        lease: { type: string, description: "The id of the lease." }
         ttl_millis: { type: integer, format: int64 }
         remaining_millis: { type: integer, format: int64 }
         key_count: { type: integer, format: int64 }
@@ -1261,36 +1350,36 @@ components:
       required: [revision, count, leases, more]
       properties:
         revision: { type: integer, format: int64 }
-        count: { type: integer, format: int64, description: how many there are }
+        count: { type: integer, format: int64, description: "How many leases exist." }
         leases:
           type: array
           items: { type: string }
         details:
           type: array
-          description: with `details=true`, one element for each id in `leases`
+          description: With `details=true`, one element for each id in `leases`.
           items: { $ref: "#/components/schemas/Lease" }
         more: { type: boolean }
-        next: { type: string, description: path and query of the next page }
+        next: { type: string, description: "The path and query of the next page." }
     Session:
       type: object
       required: [session, window, revision]
       properties:
-        session: { type: string, description: a decimal number }
-        window: { type: integer, description: how many sequence numbers may be outstanding at once }
+        session: { type: string, description: "The id of the session." }
+        window: { type: integer, description: "How many writes may be unacknowledged at a time." }
         revision: { type: integer, format: int64 }
     Health:
       type: object
       required: [ready, cluster, node, role, term, leader, version]
       properties:
         ready: { type: boolean }
-        reason: { type: string, description: why it is not ready }
+        reason: { type: string, description: "Why the node is not ready." }
         cluster: { type: string }
         node: { type: integer, format: int64 }
         role: { type: string }
         term: { type: integer, format: int64 }
-        leader: { type: integer, format: int64, description: "0: none known" }
+        leader: { type: integer, format: int64, description: "The leader's node id, or 0 if the node knows none." }
         version: { type: string }
-        data_version: { type: integer, format: int64, description: "the format version of this node's data, from 1" }
+        data_version: { type: integer, format: int64, description: "The format version of this node's data." }
         slow_nodes:
           description: The nodes that this node considers slow. Absent if there are none.
           type: array
@@ -1299,15 +1388,27 @@ components:
           description: The nodes that are being replaced. Absent if there are none.
           type: array
           items: { $ref: "#/components/schemas/Replacement" }
-        waiting: { type: string, description: why this node cannot use its data directory and waits to be replaced }
+        waiting: { type: string, description: "Why this node cannot use its data directory and waits to be replaced." }
+        contradictions:
+          description: This node's evidence that a data directory is not the one that the cluster relies on. Any element needs an operator.
+          type: array
+          items: { $ref: "#/components/schemas/Contradiction" }
+    Contradiction:
+      type: object
+      required: [kind, message]
+      properties:
+        kind: { type: string }
+        peer: { type: integer, format: int64, description: "The other node, if there is one." }
+        index: { type: integer, format: int64, description: "A log index at or before which two logs differ." }
+        message: { type: string, description: "The evidence, and what an operator should do." }
     SlowNode:
       type: object
       required: [node, cause, nanos, usual_nanos]
       properties:
         node: { type: integer, format: int64 }
         cause: { type: string, enum: [disk, cpu, link] }
-        nanos: { type: integer, format: int64, description: "how long its syncs, pauses or round trips take" }
-        usual_nanos: { type: integer, format: int64, description: the same on the other nodes }
+        nanos: { type: integer, format: int64, description: "How long its syncs, pauses or round trips take." }
+        usual_nanos: { type: integer, format: int64, description: "How long they take on the other nodes." }
     Replacement:
       type: object
       required: [node, state]

@@ -12,40 +12,58 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
+//go:generate go test -run TestAPIPage -update
+
 // problemTypePrefix begins the URI of every problem type. The URIs are part of the API and never
 // change.
 const problemTypePrefix = manual.URL + "api.md#"
 
-// These problems exist only on HTTP. The failures of operations are in package service.
+// These problems exist only on HTTP. The failures of operations are in package service. The
+// comment of each problem is its explanation in docs/api.md.
 var (
+	// The node is a follower that is configured to redirect (`server.writes` or
+	// `server.follower-reads`). Send the same request, with its token, to the URL in `Location`.
 	problemRedirect = &service.Failure{Status: 307, Slug: "redirect", Title: "Another node leads",
 		Reason: kvpb.Reason_REASON_NOT_LEADER,
 		Detail: "Send the same request to the address in Location. Nothing was done here."}
+	// A GET or HEAD asked for a key that did not exist at `revision`. This case has no `reason`.
 	problemNotFound = &service.Failure{Status: 404, Slug: "key-not-found", Title: "The key does not exist"}
-	problemPath     = &service.Failure{
+	// The node serves nothing at this path. The path of a key begins with `/v1/`.
+	problemPath = &service.Failure{
 		Status: 404, Slug: "path-not-found", Title: "Nothing is served under this path",
 	}
+	// The path does not support this method. Use one of those in the header `Allow`.
 	problemMethod = &service.Failure{
 		Status: 405, Slug: "method-not-allowed", Title: "The path does not take this method",
 	}
+	// The request needs a `Content-Length`, which is 0 for an empty value, or a chunked body.
 	problemLengthRequired = &service.Failure{
 		Status: 411, Slug: "length-required", Title: "The request has no Content-Length and is not chunked",
 	}
+	// The condition does not hold. `mod_revision` is the key's current one, or 0 if it is absent.
+	// Read the key again, and decide anew. If the error has `earlier_attempt`, an earlier copy of
+	// your own write may have changed the key. On gRPC a failed condition is not an error.
 	problemCondition = &service.Failure{
 		Status: 412, Slug: "condition-failed", Title: "The precondition does not hold",
 	}
+	// The value is longer than `kv.value-bytes-max`. Split it, or store it elsewhere.
 	problemValueLength = &service.Failure{
 		Status: 413, Slug: "value-too-long", Title: "The value is too long", Reason: kvpb.Reason_REASON_INVALID,
 	}
+	// The key is longer than `kv.key-bytes-max`. Use a shorter key.
 	problemKeyLength = &service.Failure{
 		Status: 414, Slug: "key-too-long", Title: "The key is too long", Reason: kvpb.Reason_REASON_INVALID,
 	}
+	// The request has a `Content-Encoding`. The node stores a body as it arrives, so send none.
 	problemCoding = &service.Failure{
 		Status: 415, Slug: "content-coding", Title: "Values are stored as they come; send no Content-Encoding",
 	}
+	// The request has too many headers. Send fewer.
 	problemHeaders = &service.Failure{
 		Status: 431, Slug: "too-many-headers", Title: "The request has too many headers",
 	}
+	// The node has hit a bug. Treat a write as after `outcome-unknown`. Search the node's log for
+	// the request id, and report what you find. gRPC reports `INTERNAL`, without a reason.
 	problemInternal = &service.Failure{
 		Status: 500, Slug: "internal", Title: "A defect in the server", Effect: service.EffectUnknown,
 	}

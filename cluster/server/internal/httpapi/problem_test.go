@@ -3,33 +3,38 @@ package httpapi
 import (
 	"fmt"
 	"os"
+	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/stretchr/testify/require"
 )
 
-// The URI of every problem type leads to an anchor in docs/api.md. That links to an entry of
-// docs/errors.md, which states the problem's status and effect.
+// allProblems has every failure that HTTP reports. Those of the reasons come first.
+var allProblems = slices.Concat(service.Failures[1:], []*service.Failure{
+	service.FailRateLimited, service.FailMemberResponds, problemRedirect, problemNotFound, problemPath, problemMethod,
+	problemLengthRequired, problemCondition, problemValueLength, problemKeyLength, problemCoding, problemHeaders,
+	problemInternal,
+})
+
+// The URI of every problem type leads directly to an entry of docs/api.md, which states the
+// problem's status and effect, and explains it.
 func TestProblemTypesAreDocumented(t *testing.T) {
-	index, err := os.ReadFile("../../../../docs/api.md")
+	require.True(t, strings.HasSuffix(problemTypePrefix, "/docs/api.md#"))
+	page, err := os.ReadFile(apiPagePath)
 	require.NoError(t, err)
-	entries, err := os.ReadFile("../../../../docs/errors.md")
-	require.NoError(t, err)
-	all := []*service.Failure{problemRedirect, service.FailInvalid, problemNotFound, problemPath, problemMethod,
-		problemLengthRequired, problemCondition, problemValueLength, problemKeyLength, problemCoding, problemHeaders,
-		problemInternal}
-	all = append(all, allFailures...)
-	for _, p := range all {
-		row := fmt.Sprintf(`(?m)^\| %d \|.*<a name="%[2]s"></a>\[%[2]s\]\(errors\.md#%[2]s\)`, p.Status, p.Slug)
-		require.Regexp(t, row, string(index), "docs/api.md")
+	headings := map[string]int{}
+	for _, m := range regexp.MustCompile(`(?m)^#+ (.*)$`).FindAllStringSubmatch(string(page), -1) {
+		headings[anchor(m[1])]++
+	}
+	for _, p := range allProblems {
+		require.Equal(t, 1, headings[p.Slug], "headings with the anchor #%s", p.Slug)
 		effect := "No effect"
 		if p.Effect == service.EffectUnknown {
 			effect = "The outcome is unknown"
 		}
-		entry := fmt.Sprintf(`\n### %s\n\nHTTP %d\b.*%s`, p.Slug, p.Status, effect)
-		require.Regexp(t, entry, string(entries), "docs/errors.md")
+		require.Regexp(t, fmt.Sprintf(`\n### %s\n\nHTTP %d\b.*%s.*\n\n\w`, p.Slug, p.Status, effect), string(page))
 	}
 }
-
-var allFailures = append([]*service.Failure{service.FailRateLimited}, service.Failures[1:]...)

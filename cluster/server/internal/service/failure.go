@@ -116,7 +116,8 @@ var Failures = func() (all [ReasonCount]*Failure) {
 	return all
 }()
 
-// The failures that the server raises itself.
+// The failures that the server raises itself. The comment of a failure with a Slug is its
+// explanation in docs/api.md.
 var (
 	FailNotLeader        = Failures[outcome.ReasonNotLeader]
 	FailNoLeader         = Failures[outcome.ReasonNoLeader]
@@ -133,13 +134,13 @@ var (
 	// failNoState is returned for a read while the state machine is incomplete.
 	failNoState = FailNoLeader.WithDetail("This node has no state at the moment: it is starting, " +
 		"or installing a snapshot. Another node can answer.")
-	// FailMemberResponds refuses to replace a member. The member may just have stopped, so a retry
-	// can succeed.
+	// The leader still hears from the member that you want to replace. That member may just have
+	// stopped, so retry after a few seconds.
 	FailMemberResponds = &Failure{Reason: kvpb.Reason_REASON_LEARNER_BEHIND, Code: codes.Unavailable, Status: 503,
 		Slug: "learner-behind", Title: "The leader still hears from the member that is to be replaced",
 		Effect: EffectNone, RetryAfter: time.Second}
-	// FailRateLimited refuses a client above Options.RateMax. The rate is at least one a second, so
-	// a retry after a second finds a token.
+	// The client has exceeded `server.rate-max`. That rate is at least one operation a second, so
+	// retry after a second.
 	FailRateLimited = &Failure{Reason: kvpb.Reason_REASON_OVERLOADED, Code: codes.ResourceExhausted, Status: 429,
 		Slug: "rate-limited", Title: "This client sends more operations than it may", Effect: EffectNone,
 		RetryAfter: time.Second}
