@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/certificate"
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/commands"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/spf13/cobra"
@@ -27,7 +28,7 @@ func eachCommand(c *cobra.Command, f func(c *cobra.Command, words []string)) {
 
 // parseOnly reads a command line as run does, and returns the command without running it.
 func parseOnly(line ...string) (*cobra.Command, error) {
-	root := newRoot()
+	root := commands.NewRoot()
 	eachCommand(root, func(c *cobra.Command, _ []string) {
 		c.RunE = func(*cobra.Command, []string) error { return nil }
 	})
@@ -38,7 +39,6 @@ func parseOnly(line ...string) (*cobra.Command, error) {
 }
 
 // emptyHasMeaning lists the flags that take an empty value, alone or with their command.
-// docs/cli.md has the same list.
 var emptyHasMeaning = []string{
 	"tls-ca", "tls-certificate", "tls-crl", "tls-key", "tls-server-name",
 	"admin-address", "etcd-address", "server-access-file", "server-allowed-host", "server-cors-origin",
@@ -52,7 +52,7 @@ var emptyHasMeaning = []string{
 }
 
 func TestEveryFlagRefusesAnEmptyValue(t *testing.T) {
-	eachCommand(newRoot(), func(c *cobra.Command, _ []string) {
+	eachCommand(commands.NewRoot(), func(c *cobra.Command, _ []string) {
 		c.LocalFlags().VisitAll(func(f *pflag.Flag) {
 			flags := pflag.NewFlagSet("", pflag.ContinueOnError)
 			flags.AddFlag(f)
@@ -70,7 +70,7 @@ func TestEveryFlagRefusesAnEmptyValue(t *testing.T) {
 }
 
 func TestEveryIntegerFlagIsDecimal(t *testing.T) {
-	eachCommand(newRoot(), func(c *cobra.Command, _ []string) {
+	eachCommand(commands.NewRoot(), func(c *cobra.Command, _ []string) {
 		c.LocalFlags().VisitAll(func(f *pflag.Flag) {
 			// see package config
 			if !strings.Contains(f.Value.Type(), "int") || c.Flag("config") != nil {
@@ -83,7 +83,7 @@ func TestEveryIntegerFlagIsDecimal(t *testing.T) {
 }
 
 func TestEveryCommandRefusesAnEmptyFirstArgument(t *testing.T) {
-	eachCommand(newRoot(), func(c *cobra.Command, words []string) {
+	eachCommand(commands.NewRoot(), func(c *cobra.Command, words []string) {
 		if c.Args == nil || cli.ArgumentName(c, 0) == "PREFIX" {
 			return
 		}

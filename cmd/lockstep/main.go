@@ -2,8 +2,8 @@
 // client commands, and the tools for testing. `lockstep help` lists the commands, and `lockstep
 // help exit-codes` explains their exit codes.
 //
-// commands.go has the list of commands. Each command is implemented, with its flags and help, in a
-// package below internal:
+// Package commands has the list of commands. Each command is implemented, with its flags and help,
+// in a package below internal:
 //   - kv has `kv` and `lease`.
 //   - admin has `status`, `member`, `transfer-leader`, `backup`, `restore`, `export`, `wal`,
 //     `token` and `healthcheck`. Package etcddb reads and writes etcd's files for it.
@@ -13,6 +13,8 @@
 // Package cli has what the commands share. The scripts in testdata/script test the command line.
 package main
 
+//go:generate go test -run TestCommandReference -update
+
 import (
 	"errors"
 	"fmt"
@@ -21,6 +23,7 @@ import (
 	"runtime/debug"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/commands"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 )
@@ -32,7 +35,7 @@ func main() {
 // run executes a command line and returns the exit code. It takes the standard streams as
 // arguments, so that tests can call it.
 func run(line []string, in io.Reader, out, errs io.Writer) (code int) {
-	root := newRoot()
+	root := commands.NewRoot()
 	defer func() {
 		if p := recover(); p != nil {
 			fmt.Fprintf(root.ErrOrStderr(), "lockstep: internal error: %v; please report it with the lines below\n%s",

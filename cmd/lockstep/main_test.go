@@ -11,13 +11,13 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/commands"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
 	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 )
 
@@ -109,7 +109,7 @@ func expectOutput(ts *testscript.TestScript, negated bool, given []string) {
 
 // Every command explains itself.
 func TestEveryCommandHasHelp(t *testing.T) {
-	eachCommand(newRoot(), func(c *cobra.Command, words []string) {
+	eachCommand(commands.NewRoot(), func(c *cobra.Command, words []string) {
 		if slices.Contains(words, "help") || slices.Contains(words, "completion") { // cobra's own
 			return
 		}
@@ -134,51 +134,7 @@ func TestServeFlagsAreDocumented(t *testing.T) {
 	require.NotContains(t, out.String(), serve.ParentFlag)
 }
 
-// toolPages document the commands for testing; all others are in docs/cli.md.
-var toolPages = map[string]string{
-	"check": "linearizability", "sim": "simulator", "chaos": "chaos", "bench": "benchmarks",
-}
-
-// Every command and each of its own flags is in the docs of the command line; every setting is in
-// the example that those point to.
-func TestTheCommandLineIsDocumented(t *testing.T) {
-	documented := func(c *cobra.Command, what string) {
-		page := "cli"
-		if words := strings.Fields(c.CommandPath()); len(words) > 1 && toolPages[words[1]] != "" {
-			page = toolPages[words[1]]
-		}
-		text, err := os.ReadFile("../../docs/" + page + ".md")
-		require.NoError(t, err)
-		require.True(t, strings.Contains(string(text), what), "docs/%s.md has no %s", page, what)
-	}
-	known := map[string]bool{"help": true, serve.ParentFlag: true}
-	for _, s := range config.Settings() {
-		known[s.Flag] = true
-	}
-	var walk func(c *cobra.Command)
-	walk = func(c *cobra.Command) {
-		switch {
-		case c.Name() == "completion" || c.Name() == "help": // cobra's own
-			return
-		case c.Runnable() && !c.HasSubCommands():
-			documented(c, c.CommandPath())
-		case !c.HasParent() || c.HasSubCommands():
-		default:
-			documented(c, "lockstep help "+c.Name())
-		}
-		c.LocalFlags().VisitAll(func(f *pflag.Flag) {
-			if !known[f.Name] {
-				documented(c, "--"+f.Name)
-			}
-		})
-		for _, sub := range c.Commands() {
-			walk(sub)
-		}
-	}
-	walk(newRoot())
-	documented(newRoot(), "lockstep completion bash")
-	documented(newRoot(), "deploy/lockstep.example.yaml")
-
+func TestEverySettingIsInTheExample(t *testing.T) {
 	example, err := os.ReadFile("../../deploy/lockstep.example.yaml")
 	require.NoError(t, err)
 	for _, s := range config.Settings() {

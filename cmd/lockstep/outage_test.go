@@ -18,6 +18,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/commands"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/stretchr/testify/require"
 )
@@ -91,7 +92,7 @@ type job struct {
 // background starts a command whose default timeout of 10 s is shortened to less than
 // cli.OutageQuietTime. So a command that reports that it is waiting has outlasted its timeout.
 func (n *outageNode) background(out io.Writer, args ...string) *job {
-	j, root := &job{code: make(chan exit.Code, 1)}, newRoot()
+	j, root := &job{code: make(chan exit.Code, 1)}, commands.NewRoot()
 	c, _, err := root.Find(args)
 	require.NoError(n.t, err)
 	if timeout := c.Flag("timeout").Value; timeout.String() == cli.DefaultTimeout.String() {

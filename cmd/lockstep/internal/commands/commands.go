@@ -1,4 +1,5 @@
-package main
+// Package commands assembles the command line from the packages that implement its commands.
+package commands
 
 import (
 	"fmt"
@@ -23,8 +24,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// newRoot returns the command `lockstep` with all its subcommands, grouped as the help lists them.
-func newRoot() *cobra.Command {
+// NewRoot returns the command `lockstep` with all its subcommands, grouped as the help lists them.
+func NewRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "lockstep",
 		Short: "A linearizable key-value store replicated by Raft",
@@ -34,7 +35,7 @@ Start three nodes on this machine with ` + "`lockstep up`" + ` and follow the ex
 
 Write -- before arguments that begin with a dash, and --flag=false to switch a flag off. Most
 arguments and flags refuse an empty value. The manual lists the exceptions:
-` + manual.URL + "cli.md",
+` + manual.URL + "cli.md#how-input-is-read",
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		Args:          cli.NoUnknownCommand,

@@ -1,0 +1,155 @@
+package main
+
+import (
+	_ "embed"
+	"flag"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/commands"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/require"
+)
+
+var update = flag.Bool("update", false, "write docs/cli.md")
+
+//go:embed testdata/reference_head.txt
+var referenceHead string
+
+func TestCommandReference(t *testing.T) {
+	const page = "../../docs/cli.md"
+	want := commandReference(t)
+	if *update {
+		require.NoError(t, os.WriteFile(page, []byte(want), 0o644))
+	}
+	got, err := os.ReadFile(page)
+	require.NoError(t, err)
+	require.Equal(t, want, string(got), "docs/cli.md is not up to date: go generate ./cmd/lockstep")
+}
+
+// commandReference returns the page. Flags that many commands share are listed once.
+func commandReference(t *testing.T) string {
+	root := commands.NewRoot()
+	status, _, err := root.Find([]string{"status"})
+	require.NoError(t, err)
+	connection := slices.DeleteFunc(commands.DescribeFlags(status.LocalFlags()), func(f commands.Flag) bool {
+		return f.Name == "timeout" // its default differs between commands
+	})
+
+	var index, codes, sections strings.Builder
+	for _, group := range root.Groups() {
+		var links []string
+		for _, top := range root.Commands() {
+			if top.GroupID != group.ID || top.Name() == "help" {
+				continue
+			}
+			links = append(links, fmt.Sprintf("[%s](#lockstep-%[1]s)", top.Name()))
+			eachCommand(top, func(c *cobra.Command, _ []string) {
+				if !c.Hidden && c.Parent().Name() != "completion" {
+					writeCommand(&sections, c, connection)
+				}
+			})
+		}
+		fmt.Fprintf(&index, "- %s %s\n", group.Title, strings.Join(links, ", "))
+	}
+	for _, row := range exit.Table() {
+		fmt.Fprintf(&codes, "| %d | %s | %s |\n", row.Code, row.Name, markdown(row.Meaning))
+	}
+	return strings.NewReplacer("INDEX\n", index.String(), "CONNECTION\n", flagTable(connection),
+		"CODES\n", codes.String(), "EMPTY", flagsThatMayBeEmpty()).Replace(referenceHead) + sections.String()
+}
+
+func writeCommand(b *strings.Builder, c *cobra.Command, connection []commands.Flag) {
+	level := "##"
+	if c.Parent().HasParent() {
+		level = "###"
+	}
+	fmt.Fprintf(b, "\n%s %s\n", level, c.CommandPath())
+	text := c.Long
+	if text == "" {
+		text = c.Short + "."
+	}
+	for p := range strings.SplitSeq(strings.Trim(text, "\n"), "\n\n") {
+		if commands.IsPreformatted(p) {
+			fmt.Fprintf(b, "\n```text\n%s\n```\n", p)
+		} else {
+			fmt.Fprintf(b, "\n%s\n", markdown(strings.ReplaceAll(p, "\n", " ")))
+		}
+	}
+	if c.Example != "" {
+		fmt.Fprintf(b, "\n```text\n%s\n\nExamples:\n%s\n```\n", c.UseLine(), c.Example)
+	}
+
+	flags := commands.DescribeFlags(c.LocalFlags())
+	shared := ""
+	if !slices.ContainsFunc(connection, func(f commands.Flag) bool { return !slices.Contains(flags, f) }) {
+		flags = slices.DeleteFunc(flags, func(f commands.Flag) bool { return slices.Contains(connection, f) })
+		shared = "the [connection flags](#connection-flags)"
+	}
+	if c.Flag("raft-tick") != nil && c.Flag("config") != nil {
+		for _, s := range config.Settings() {
+			flags = slices.DeleteFunc(flags, func(f commands.Flag) bool { return f.Name == s.Flag })
+		}
+		shared = "each [setting](configuration.md) as a flag"
+	}
+	if len(flags) > 0 {
+		b.WriteString("\n" + flagTable(flags))
+	}
+	if shared != "" {
+		fmt.Fprintf(b, "\nThe command takes %s.\n", shared)
+	}
+}
+
+func flagTable(flags []commands.Flag) string {
+	table := "| flag | meaning |\n|---|---|\n"
+	for _, f := range flags {
+		table += strings.Replace("| `"+f.Syntax+"` | %s |\n", "%s", strings.ReplaceAll(markdown(f.Usage), "|", `\|`), 1)
+	}
+	return table
+}
+
+// markdown escapes what Markdown would interpret or change, except in code spans.
+func markdown(text string) string {
+	parts := strings.Split(text, "`")
+	for i := 0; i < len(parts); i += 2 {
+		parts[i] = strings.NewReplacer("<", `\<`, "*", `\*`, "~", `\~`, "$", `\$`).Replace(parts[i])
+	}
+	return strings.Join(parts, "`")
+}
+
+// flagsThatMayBeEmpty tries an empty value with every flag. It names the commands of a flag that
+// other commands refuse to leave empty.
+func flagsThatMayBeEmpty() string {
+	accepting, refused := map[string][]string{}, map[string]bool{}
+	eachCommand(commands.NewRoot(), func(c *cobra.Command, words []string) {
+		c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+			one := pflag.NewFlagSet("", pflag.ContinueOnError)
+			one.AddFlag(f)
+			name := strings.Join(words, " ") + " --" + f.Name
+			// `kv del` refuses an empty prefix later than its flag does.
+			if one.Set(f.Name, "") != nil || input.Finish(one, io.Discard) != nil || name == "kv del --prefix" {
+				refused[f.Name] = true
+			} else if !f.Hidden {
+				accepting[f.Name] = append(accepting[f.Name], name)
+			}
+		})
+	})
+	var names []string
+	for _, name := range slices.Sorted(maps.Keys(accepting)) {
+		if refused[name] {
+			names = append(names, accepting[name]...)
+		} else {
+			names = append(names, "--"+name)
+		}
+	}
+	return "`" + strings.Join(names, "`, `") + "`"
+}
