@@ -19,7 +19,7 @@ LDFLAGS := -X $(BUILD).version=$(VERSION) -X $(BUILD).commit=$(COMMIT)
 
 TOOLS     := $(CURDIR)/bin/tools
 PROTOS    := kv/kvpb bench/driver/kvstorepb cluster/internal/lockpb
-PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
+PLATFORMS := linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
 # Everything is built as the released binary is, so that each package is compiled only once. With cgo
 # a node could not set the timer slack of its threads, and would use more CPU time.
@@ -28,7 +28,7 @@ export GOFLAGS     := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpa
 export GO
 
 .DEFAULT_GOAL := help
-.PHONY: up down build run image binary
+.PHONY: up down build run image binary release
 .PHONY: sim sim-nodes chaos check test test-all test-quick soak fuzz search sim-bugs sim-mutants sim-etcd chaos-canary sim-cover cover
 .PHONY: bench failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
 .PHONY: peers etcd-compat etcd-suite etcd-apps kube kube-storage kube-move kube-bench kube-apiserver kube-runner
@@ -60,6 +60,10 @@ image: binary ## build the container image `lockstep`, without pulling a base im
 binary: ## build only the contents of that image, into bin/image
 	@mkdir -p bin/image/data
 	CGO_ENABLED=0 GOOS=linux $(GO) build -trimpath -buildvcs=false -ldflags '-s -w $(LDFLAGS)' -o bin/image/lockstep ./cmd/lockstep
+
+# VERSION=v1.2.3 IMAGE=registry.example.org/lockstep PLATFORMS=linux/amd64
+release: ## build archives, Debian packages, the image and the chart into dist/ (10 min)
+	@VERSION='$(if $(filter-out file,$(origin VERSION)),$(VERSION))' IMAGE='$(IMAGE)' deploy/release/release.sh dist $(PLATFORMS)
 
 ##@ Test
 
@@ -131,7 +135,7 @@ cover: ## measure how much of the code the quick Go tests run
 
 ##@ Measure
 
-# ARGS="--workload b --workers 16". The first four rows and the flags are those of the README's picture.
+# ARGS="--workload b --workers 16". The first four rows and the flags are those of docs/images/benchmark.png.
 # Without ARGS, a run of HTTP at a fixed rate follows.
 bench: build ## measure throughput and latency; includes etcd after `make peers` (3 min)
 	@if [ ! -x bin/peers/etcd ]; then echo "etcd is not built and left out; make peers builds it" >&2; fi
@@ -277,13 +281,12 @@ no-replace: ## verify that go.mod replaces no module, so that `go install` works
 api-compat: ## verify that the exported Go API has no incompatible change
 	cd tools && $(GO) test -count=1 -v ./apicompat
 
-deploy-check: ## check the manifests, Helm chart, Compose file, dashboard, alerts and packaging
+deploy-check: ## check the manifests, Helm chart, Compose file, dashboard, alerts and release
 	cd deploy/validate && $(GO) test -vet=off -timeout 30m ./... # vet would look through all of Kubernetes, too
 	$(GO) test ./deploy/... ./cmd/lockstep/internal/config
 	@if command -v promtool >/dev/null; then promtool check config deploy/prometheus/prometheus.yml && promtool test rules deploy/prometheus/rules_test.yml; \
 	else echo "the tests of the alerts are skipped: promtool is not installed; install Debian's package prometheus"; fi
-	@if command -v goreleaser >/dev/null; then goreleaser check && goreleaser release --snapshot --clean; \
-	else echo "the dry run of a release is skipped: goreleaser is not installed; https://goreleaser.com/install says how"; fi
+	cd deploy/release && $(GO) tool actionlint ../../.github/workflows/*.yml
 
 # ARGS="chaos status". The pages look best with the fonts Inter and Liberation Mono installed.
 pictures: build $(if $(ARGS),$(if $(findstring benchmark,$(ARGS)),peers),peers) ## renew docs/images from real runs; needs Chromium (4 min)

@@ -17,7 +17,12 @@ import (
 // helm renders the chart as `helm template NAME` does.
 func helm(t *testing.T, name, values string) objects {
 	t.Helper()
-	chart, err := loader.Load("../helm/lockstep")
+	return renderChart(t, "../helm/lockstep", name, values)
+}
+
+func renderChart(t *testing.T, path, name, values string) objects {
+	t.Helper()
+	chart, err := loader.Load(path)
 	require.NoError(t, err)
 	require.NoError(t, chart.Validate())
 	var given map[string]any

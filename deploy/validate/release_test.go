@@ -1,133 +1,222 @@
 package validate
 
 import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
+	"syscall"
 	"testing"
 
-	"github.com/goreleaser/nfpm/v2"
-	_ "github.com/goreleaser/nfpm/v2/deb"
-	"github.com/goreleaser/nfpm/v2/files"
 	"github.com/stretchr/testify/require"
-	"sigs.k8s.io/yaml"
+	"helm.sh/helm/v3/pkg/chart/loader"
 )
 
-// recipe is what .goreleaser.yaml says about Debian's package; goreleaser gives it to the same
-// library.
-type recipe struct {
-	Builds []struct {
-		Main    string   `json:"main"`
-		LDFlags []string `json:"ldflags"`
-	} `json:"builds"`
-	Archives []struct {
-		Files []string `json:"files"`
-	} `json:"archives"`
-	Packages []struct {
-		Name        string   `json:"package_name"`
-		Formats     []string `json:"formats"`
-		Bindir      string   `json:"bindir"`
-		Section     string   `json:"section"`
-		Maintainer  string   `json:"maintainer"`
-		Homepage    string   `json:"homepage"`
-		License     string   `json:"license"`
-		Description string   `json:"description"`
-		Contents    []struct {
-			Source      string `json:"src"`
-			Destination string `json:"dst"`
-			Type        string `json:"type"`
-		} `json:"contents"`
-		Scripts struct {
-			PostInstall string `json:"postinstall"`
-			PreRemove   string `json:"preremove"`
-		} `json:"scripts"`
-	} `json:"nfpms"`
+var releaseDir = flag.String("release", "", "test the files of `make release` in this directory, instead of new ones")
+
+const releaseScript = "../release/release.sh"
+
+// release is the result of `make release`.
+type release struct {
+	dir     string
+	version string // without the v
+	image   string // with its tag
 }
 
-func readRecipe(t *testing.T) recipe {
-	text, err := os.ReadFile("../../.goreleaser.yaml")
+// TestRelease installs each file of a release outside of the checkout, and uses it. To save time it
+// builds only this machine's platform.
+func TestRelease(t *testing.T) {
+	r := release{dir: *releaseDir}
+	if r.dir == "" {
+		r.dir = t.TempDir()
+		build := exec.Command(releaseScript, r.dir, runtime.GOOS+"/"+runtime.GOARCH)
+		build.Env = append(os.Environ(), "VERSION=v1.2.3-rc.1", "IMAGE=registry.example.org/lockstep")
+		succeed(t, build)
+	}
+	var err error
+	r.dir, err = filepath.Abs(r.dir)
 	require.NoError(t, err)
-	var r recipe
-	require.NoError(t, yaml.Unmarshal(text, &r))
-	require.Len(t, r.Packages, 1)
-	return r
+	charts, err := filepath.Glob(filepath.Join(r.dir, "lockstep-*.tgz"))
+	require.NoError(t, err)
+	require.Len(t, charts, 1)
+	chart, err := loader.Load(charts[0])
+	require.NoError(t, err)
+	r.version = chart.Metadata.Version
+	r.image = fmt.Sprint(chart.Values["image"].(map[string]any)["repository"], ":v", r.version)
+	if *releaseDir == "" {
+		require.Equal(t, "registry.example.org/lockstep:v1.2.3-rc.1", r.image)
+	}
+
+	t.Run("checksums", r.testChecksums)
+	t.Run("chart", func(t *testing.T) {
+		require.Equal(t, "v"+r.version, chart.AppVersion())
+		repository, tag, _ := strings.Cut(r.image, ":v")
+		values := fmt.Sprintf("prometheusRule: {enabled: true}\nimage: {repository: %q, tag: v%s}", repository, tag)
+		require.Equal(t, helm(t, "my", values), renderChart(t, charts[0], "my", "prometheusRule: {enabled: true}"))
+	})
+	t.Run("archive", r.testArchive)
+	t.Run("package", r.testPackage)
+	t.Run("image", r.testImage)
 }
 
-// pack builds the package around a file that stands for the binary.
-func (r *recipe) pack(t *testing.T, binary string) string {
-	p := r.Packages[0]
-	info := &nfpm.Info{
-		Name: p.Name, Arch: "amd64", Platform: "linux", Version: "v1.2.3", Section: p.Section, Maintainer: p.Maintainer,
-		Homepage: p.Homepage, License: p.License, Description: p.Description,
-	}
-	root := func(name string) string { return filepath.Join("../..", name) }
-	info.Contents = files.Contents{
-		{Source: binary, Destination: p.Bindir + "/lockstep", FileInfo: &files.ContentFileInfo{Mode: 0o755}},
-	}
-	for _, c := range p.Contents {
-		one := &files.Content{Destination: c.Destination, Type: c.Type}
-		if c.Source != "" {
-			one.Source = root(c.Source)
-		}
-		info.Contents = append(info.Contents, one)
-	}
-	info.Scripts = nfpm.Scripts{PostInstall: root(p.Scripts.PostInstall), PreRemove: root(p.Scripts.PreRemove)}
-	info = nfpm.WithDefaults(info)
-	require.NoError(t, nfpm.PrepareForPackager(info, "deb"))
-	packager, err := nfpm.Get("deb")
-	require.NoError(t, err)
-	name := filepath.Join(t.TempDir(), "lockstep.deb")
-	out, err := os.Create(name)
-	require.NoError(t, err)
-	require.NoError(t, packager.Package(info, out))
-	require.NoError(t, out.Close())
-	return name
+// file returns the path of a file for this machine's platform.
+func (r *release) file(ending string) string {
+	return filepath.Join(r.dir, fmt.Sprintf("lockstep_%s_%s_%s%s", r.version, runtime.GOOS, runtime.GOARCH, ending))
 }
 
-// The package brings what the unit starts and reads, as Debian's own tool sees it.
-func TestThePackageFitsItsUnit(t *testing.T) {
-	if _, err := exec.LookPath("dpkg-deb"); err != nil {
-		t.Skip("dpkg-deb is not installed, and it is what reads the package: install Debian's package dpkg")
-	}
-	r := readRecipe(t)
-	require.Equal(t, []string{"deb"}, r.Packages[0].Formats)
-	binary := filepath.Join(t.TempDir(), "lockstep")
-	require.NoError(t, os.WriteFile(binary, []byte("binary"), 0o755))
-	deb, into := r.pack(t, binary), t.TempDir()
-	out, err := exec.Command("dpkg-deb", "--raw-extract", deb, into).CombinedOutput()
-	require.NoError(t, err, string(out))
-
-	unit, err := os.ReadFile(into + "/usr/lib/systemd/system/lockstep.service")
+func (r *release) testChecksums(t *testing.T) {
+	names, err := filepath.Glob(filepath.Join(r.dir, "lockstep*"))
 	require.NoError(t, err)
-	started := regexp.MustCompile(`(?m)^ExecStart=(\S+) .*--config (\S+)$`).FindStringSubmatch(string(unit))
+	want := ""
+	for _, name := range names {
+		require.Contains(t, filepath.Base(name), r.version)
+		want += fmt.Sprintf("%x  %s\n", sha256.Sum256([]byte(readFile(t, name))), filepath.Base(name))
+	}
+	require.Equal(t, want, readFile(t, filepath.Join(r.dir, "checksums.txt")))
+	require.Contains(t, readFile(t, r.file(".sbom.json")), "go.etcd.io/raft/v3")
+}
+
+func (r *release) testArchive(t *testing.T) {
+	dir := t.TempDir()
+	succeed(t, exec.Command("tar", "-xzf", r.file(".tar.gz"), "-C", dir))
+	dir = filepath.Join(dir, filepath.Base(r.file("")))
+	for _, name := range []string{
+		"LICENSE", "docs/README.md", "lockstep.service", "completions/lockstep.zsh", "man/lockstep-kv-put.1.gz",
+	} {
+		require.FileExists(t, filepath.Join(dir, name))
+	}
+	r.use(t, filepath.Join(dir, "lockstep"))
+}
+
+// testPackage lets dpkg install the package into an empty root directory, and remove it.
+func (r *release) testPackage(t *testing.T) {
+	if _, err := exec.LookPath("dpkg"); err != nil || runtime.GOOS != "linux" {
+		t.Skip("only dpkg on Linux installs the package")
+	}
+	root := t.TempDir()
+	for _, name := range []string{"etc/group", "var/lib/dpkg/status"} {
+		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o755))
+		require.NoError(t, os.WriteFile(filepath.Join(root, name), nil, 0o644))
+	}
+	dpkg := func(args ...string) string {
+		c := exec.Command("dpkg", append([]string{"--root", root, "--log", root + "/dpkg.log",
+			"--force-script-chrootless,not-root,depends", "--path-include", "/*"}, args...)...)
+		c.Env = append(os.Environ(), "PATH=/usr/sbin:/sbin:"+os.Getenv("PATH"))
+		return succeed(t, c)
+	}
+	dpkg("--install", r.file(".deb"))
+	dpkg("--install", r.file(".deb")) // as in an upgrade
+	// For Debian, only a tilde sorts a prerelease before its release.
+	require.Contains(t, dpkg("--status", "lockstep"), "\nVersion: "+strings.Replace(r.version, "-", "~", 1)+"\n")
+
+	unit := readFile(t, root+"/usr/lib/systemd/system/lockstep.service")
+	started := regexp.MustCompile(`(?m)^ExecStart=(\S+) .*--config (\S+)$`).FindStringSubmatch(unit)
 	require.NotNil(t, started)
-	program, err := os.Stat(into + started[1])
+	require.DirExists(t, root+filepath.Dir(started[2]))
+	require.NoFileExists(t, root+started[2], "an upgrade must not touch a node's settings")
+	group := regexp.MustCompile(`(?m)^SupplementaryGroups=(\S+)$`).FindStringSubmatch(unit)
+	require.NotNil(t, group)
+	require.Regexp(t, `^`+group[1]+`:.*\n$`, readFile(t, root+"/etc/group"), "systemd needs the unit's group")
+	require.NotEqual(t, "lockstep", group[1],
+		"DynamicUser takes the unit's name for user and group, and refuses a group that exists without the user")
+
+	page := succeed(t, exec.Command("gzip", "-dc", root+"/usr/share/man/man1/lockstep-kv-put.1.gz"))
+	require.Contains(t, page, "\n.B \\-\\-ttl duration\n")
+	require.Contains(t, page, "lockstep v"+r.version)
+	require.FileExists(t, root+"/usr/share/doc/lockstep/examples/lockstep.yaml")
+	completion := succeed(t, exec.Command("bash", "-c", `. "$0" && complete -p lockstep`,
+		root+"/usr/share/bash-completion/completions/lockstep"))
+	require.Contains(t, completion, "__start_lockstep")
+
+	r.use(t, root+started[1])
+	dpkg("--purge", "lockstep")
+	require.NoFileExists(t, root+started[1])
+}
+
+func (r *release) testImage(t *testing.T) {
+	if exec.Command("docker", "version").Run() != nil || runtime.GOOS != "linux" {
+		t.Skip("no Docker engine responds on Linux, so the release has no image for this machine")
+	}
+	succeed(t, exec.Command("docker", "load", "--input", r.file(".image.tar.gz")))
+	defer func() { succeed(t, exec.Command("docker", "rmi", r.image)) }()
+	out := succeed(t, exec.Command("docker", "run", "--rm", "--network", "none", r.image, "version"))
+	require.Contains(t, out, "lockstep v"+r.version+" ")
+}
+
+// use runs a cluster and the four tools in an empty directory, with neither Go nor a checkout.
+func (r *release) use(t *testing.T, binary string) {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	dir := t.TempDir()
+	command := func(line string) *exec.Cmd {
+		c := exec.CommandContext(ctx, binary, strings.Fields(line)...)
+		c.Dir, c.Env = dir, []string{"HOME=" + dir, "PATH=" + filepath.Dir(binary)}
+		c.Cancel = func() error { return c.Process.Signal(syscall.SIGTERM) }
+		return c
+	}
+	require.Contains(t, succeed(t, command("version")), "lockstep v"+r.version+" ")
+
+	// These ports are below those that the kernel assigns, and differ from the defaults.
+	up := command("up --json --http-port 21081 --grpc-port 21181 --peer-port 21281 --admin-port 21381 --etcd-port 21481")
+	up.Stderr = t.Output()
+	events, err := up.StdoutPipe()
 	require.NoError(t, err)
-	require.Equal(t, os.FileMode(0o755), program.Mode())
-	require.DirExists(t, into+filepath.Dir(started[2]))
-	require.NoFileExists(t, into+started[2], "an upgrade must not touch a node's settings")
-	require.FileExists(t, into+"/usr/share/doc/lockstep/examples/lockstep.yaml")
-	for _, script := range []string{"postinst", "prerm"} {
-		out, err := exec.Command("sh", "-n", into+"/DEBIAN/"+script).CombinedOutput()
-		require.NoError(t, err, string(out))
+	require.NoError(t, up.Start())
+	var cluster struct{ Nodes []struct{ GRPC string } }
+	require.NoError(t, json.NewDecoder(events).Decode(&cluster))
+	require.Len(t, cluster.Nodes, 3)
+	succeed(t, command("kv put greeting hello --endpoint "+cluster.Nodes[0].GRPC))
+	require.Equal(t, "hello", succeed(t, command("kv get greeting --endpoint "+cluster.Nodes[2].GRPC)))
+	succeed(t, command("down"))
+	_, err = io.Copy(io.Discard, events)
+	require.NoError(t, err)
+	require.NoError(t, up.Wait())
+
+	require.Contains(t, succeed(t, command("sim --from 1 --seeds 3")), "3 seeds")
+	require.Contains(t, succeed(t, command("chaos --seed 1 --for 6s --faults kill --rate 200")), "linearizable")
+	require.Contains(t, succeed(t, command("check reports/chaos/last/history.jsonl --html check.html")), "linearizable")
+	require.Contains(t, succeed(t, command("bench run --keys 100 --workers 4 --for 1s --warmup 100ms")), "p99")
+	require.FileExists(t, filepath.Join(dir, "check.html"))
+}
+
+func TestReleaseRefusesBadInput(t *testing.T) {
+	for _, c := range []struct{ variable, platform, message string }{
+		{"VERSION=1.2", "linux/amd64", "is not a version"},
+		{"VERSION=v1.2.3/x", "linux/amd64", "is not a version"},
+		{"IMAGE=lockstep:v1", "linux/amd64", "without a tag"},
+		{"VERSION=v1.2.3", "windows/amd64", "unknown platform"},
+	} {
+		dir := filepath.Join(t.TempDir(), "dist")
+		build := exec.Command(releaseScript, dir, c.platform)
+		build.Env = append(os.Environ(), c.variable)
+		out, _ := build.CombinedOutput()
+		require.Equal(t, 64, build.ProcessState.ExitCode(), "%s", out)
+		require.Contains(t, string(out), c.message)
+		require.NoDirExists(t, dir)
 	}
 }
 
-// The linker ignores a variable that does not exist, and an archive a file.
-func TestTheRecipeNamesWhatExists(t *testing.T) {
-	r := readRecipe(t)
-	require.FileExists(t, filepath.Join("../..", r.Builds[0].Main, "main.go"))
-	stamped := regexp.MustCompile(`-X github\.com/lockstepdb/lockstep/(\S+)\.(\w+)=`).
-		FindAllStringSubmatch(strings.Join(r.Builds[0].LDFlags, " "), -1)
-	require.Len(t, stamped, 2)
-	for _, v := range stamped {
-		text, err := os.ReadFile(filepath.Join("../..", v[1], "build.go"))
-		require.NoError(t, err)
-		require.Regexp(t, `(?m)^\s`+v[2]+`\s+string$`, string(text))
-	}
-	for _, name := range r.Archives[0].Files {
-		require.FileExists(t, filepath.Join("../..", name))
-	}
+// succeed runs a command that must exit with code 0, and returns its standard output.
+func succeed(t *testing.T, c *exec.Cmd) string {
+	t.Helper()
+	var errs strings.Builder
+	c.Stderr = &errs
+	out, err := c.Output()
+	require.NoError(t, err, "%s\n%s%s", c, out, &errs)
+	return string(out)
+}
+
+func readFile(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(name)
+	require.NoError(t, err)
+	return string(text)
 }

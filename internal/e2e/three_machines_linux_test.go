@@ -70,7 +70,8 @@ func newWorkstation(t *testing.T) *workstation {
 		ip address add 10.0.0.4/24 dev lan`)
 	// The reader begins outside of a clone, next to the archive.
 	writeFile(t, w.dir, "shell", "cd\n")
-	w.run(fmt.Sprintf("tar -czf lockstep_0.0.0_linux_amd64.tar.gz -C %q lockstep -C %q lockstep.service",
+	w.run(fmt.Sprintf("tar -czf lockstep_0.0.0_linux_amd64.tar.gz --transform s,^,lockstep_0.0.0_linux_amd64/, "+
+		"-C %q lockstep -C %q lockstep.service",
 		filepath.Dir(binary), filepath.Join(root(t), "deploy/systemd")))
 	return w
 }

@@ -1,0 +1,113 @@
+#!/usr/bin/env bash
+# Builds the files of a release for `make release`, and publishes nothing:
+#
+#   release.sh DIRECTORY OS/ARCH...
+#
+# VERSION is a version such as v1.2.3 or v1.2.3-rc.1. It defaults to the tag of a clean checkout, or
+# else to a development version with the commit's time and hash. IMAGE names the container image.
+set -euo pipefail
+umask 022
+
+fail() {
+	echo "release: $1" >&2
+	exit 64
+}
+say() { echo "release: $1" >&2; }
+
+if [ $# -lt 2 ] || [ -z "$1" ]; then fail "usage: release.sh DIRECTORY OS/ARCH..."; fi
+case $1 in /*) out=$1 ;; *) out=$PWD/$1 ;; esac
+shift
+cd "$(dirname "$0")/../.."
+root=$PWD go=${GO:-go} image=${IMAGE:-lockstep}
+tar=$(command -v gtar || echo tar)
+
+git rev-parse -q --verify HEAD >/dev/null || fail "a release is built from a commit; run this in a clone"
+[[ $("$tar" --version) == *GNU* ]] || fail "GNU tar is missing; on macOS, run: brew install gnu-tar"
+[[ $image =~ ^([a-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._/-]*$ ]] ||
+	fail "IMAGE is \"$image\"; write a name in lower case, without a tag"
+for platform; do
+	[[ $platform =~ ^(linux|darwin)/(amd64|arm64)$ ]] || fail "unknown platform \"$platform\"; write linux/amd64"
+done
+
+# Every file has the commit's time, so that one commit and one Go give the same archives and packages.
+export TZ=UTC LC_ALL=C SOURCE_DATE_EPOCH
+SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
+commit_time() { git log -1 --format=%cd --date="format-local:$1"; }
+commit=$(git rev-parse --short=12 HEAD)
+dirty=$([ -z "$(git status --porcelain)" ] || echo .dirty)
+tag=${VERSION:-}
+if [ -z "$tag$dirty" ]; then tag=$(git describe --tags --exact-match --match 'v*' 2>/dev/null || true); fi
+tag=${tag:-v0.0.0-$(commit_time %Y%m%d%H%M%S).g$commit$dirty}
+number='(0|[1-9][0-9]*)'
+[[ $tag =~ ^v?$number\.$number\.$number(-[0-9A-Za-z]+(\.[0-9A-Za-z]+)*)?$ ]] ||
+	fail "\"$tag\" is not a version; write v1.2.3 or v1.2.3-rc.1"
+export version=${tag#v}
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+mkdir -p "$work"/{out,tools,lockstep/{completions,man},image/bin/image/data}
+
+# pack ARCHIVE DIRECTORY NAME... writes an archive that does not depend on the machine.
+pack() {
+	"$tar" -C "$2" --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner \
+		--mode=u=rwX,go=rX -cf - "${@:3}" | gzip -n >"$work/out/$1"
+}
+
+say "building the tools, completions and manual pages of v$version"
+"$go" -C deploy/release build -o "$work/tools/" github.com/goreleaser/nfpm/v2/cmd/nfpm \
+	github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod
+"$go" build -o "$work/tools/" ./cmd/lockstep ./cmd/lockstep/internal/manpages
+for shell in bash zsh fish; do
+	"$work/tools/lockstep" completion $shell >"$work/lockstep/completions/lockstep.$shell"
+done
+"$work/tools/manpages" "$work/lockstep/man" "v$version" "$(commit_time %Y-%m-%d)"
+gzip -9n "$work"/lockstep/man/*
+cp -R LICENSE README.md CHANGELOG.md SECURITY.md docs deploy/lockstep.example.yaml deploy/systemd/lockstep.service \
+	"$work/lockstep/"
+cp -R deploy/deb "$work/"
+chmod -R u=rwX,go=rX "$work/lockstep"
+
+engine=true
+docker version >/dev/null 2>&1 || { engine=false && say "the image is left out, because no Docker engine responds"; }
+
+for platform; do
+	os=${platform%/*}
+	export arch=${platform#*/}
+	name=lockstep_${version}_${os}_$arch
+	say "building $platform"
+	build=github.com/lockstepdb/lockstep/cmd/lockstep/internal/build
+	CGO_ENABLED=0 GOOS=$os GOARCH=$arch "$go" build -trimpath -buildvcs=false -o "$work/lockstep/lockstep" \
+		-ldflags "-s -w -X $build.version=v$version -X $build.commit=$commit" ./cmd/lockstep
+	pack "$name.tar.gz" "$work/lockstep" --transform "s,^\.,$name," .
+	"$work/tools/cyclonedx-gomod" bin -json -noserial -notimestamp -version "v$version" \
+		-output "$work/out/$name.sbom.json" "$work/lockstep/lockstep"
+	[ "$os" = linux ] || continue
+
+	(cd "$work/lockstep" && "$work/tools/nfpm" package -f "$root/deploy/release/nfpm.yaml" -t "../out/$name.deb" >/dev/null)
+	$engine || continue
+
+	cp "$work/lockstep/lockstep" "$work/image/bin/image/"
+	docker build -q --platform "$platform" --target prebuilt -t "$image:v$version" -f Dockerfile "$work/image" >/dev/null
+	docker save "$image:v$version" | gzip -n >"$work/out/$name.image.tar.gz"
+	docker rmi "$image:v$version" >/dev/null # the next platform takes the same name
+done
+
+mkdir "$work/chart"
+cp -RL deploy/helm/lockstep "$work/chart/"
+sed -e "s/^version: .*/version: $version/" -e "s/^appVersion: .*/appVersion: v$version/" \
+	deploy/helm/lockstep/Chart.yaml >"$work/chart/lockstep/Chart.yaml"
+sed "s,^  repository: .*,  repository: $image," deploy/helm/lockstep/values.yaml >"$work/chart/lockstep/values.yaml"
+pack "lockstep-$version.tgz" "$work/chart" lockstep
+
+# An earlier release in the directory is replaced only now that this one is complete.
+cd "$work/out"
+if command -v sha256sum >/dev/null; then sha256sum lockstep*; else shasum -a 256 lockstep*; fi >checksums.txt
+mkdir -p "$out"
+if [ -f "$out/checksums.txt" ]; then
+	while read -r _ file; do
+		if [[ $file == lockstep[-_]* && $file != */* ]]; then rm -f "$out/$file"; fi
+	done <"$out/checksums.txt"
+fi
+say "v$version is in $out:"
+ls
+mv ./* "$out/"
