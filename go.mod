@@ -3,40 +3,87 @@ module github.com/lockstepdb/lockstep
 go 1.26.0
 
 require (
+	// The latencies of lockstep bench, exact to three digits in bounded memory.
 	github.com/HdrHistogram/hdrhistogram-go v1.4.0
+	// The reference checker in tests. It also confirms each violation of up to 1,000 operations
+	// that our own search finds. It is not the only checker, because its memory grows with the
+	// square of a key's operations.
 	github.com/anishathalye/porcupine v1.3.1
+	// Chooses the shard of a key, identically on every node. hash/maphash differs between
+	// processes.
 	github.com/cespare/xxhash/v2 v2.3.0
+	// Tests only. chromedp's protocol types.
 	github.com/chromedp/cdproto v0.159.0
+	// Tests only. Drives Chromium, to test pages and to make the pictures.
 	github.com/chromedp/chromedp v0.23.0
+	// Tests only. Golden traces of the node as text files.
 	github.com/cockroachdb/datadriven v1.0.3
+	// Passes the parsed layers to koanf.
 	github.com/knadh/koanf/providers/confmap v1.0.1
+	// Merges flags, environment, file and defaults key by key. viper lowercases keys and brings in
+	// many modules.
 	github.com/knadh/koanf/v2 v2.4.1
+	// Metrics, and promlint to check their names. OpenTelemetry's metrics would need more modules
+	// for the same result.
 	github.com/prometheus/client_golang v1.25.0
+	// Lets the status page read latencies from the histograms.
 	github.com/prometheus/client_model v0.6.3
+	// The CPU time, memory and disk writes of the processes that lockstep bench measures.
+	// client_golang needs it anyway.
 	github.com/prometheus/procfs v0.22.0
+	// Tests only. testscript, which runs the tests of the command line.
 	github.com/rogpeppe/go-internal v1.16.0
+	// Subcommands, help and shell completion, which package flag lacks.
 	github.com/spf13/cobra v1.10.2
+	// cobra's flags.
 	github.com/spf13/pflag v1.0.10
+	// Tests only. Assertions that show both sides when they fail.
 	github.com/stretchr/testify v1.12.1
+	// Reads and writes etcd's database for restore and export etcd. Nodes don't use it. etcdutl's
+	// packages would bring in etcd's server.
 	go.etcd.io/bbolt v1.5.0
+	// The messages of etcd's API, and the error texts that its clients compare.
 	go.etcd.io/etcd/api/v3 v3.7.4
+	// Raft as a state machine without I/O. It replaces github.com/shrtyk/raft-core, which no module
+	// proxy serves and whose interfaces can't be implemented by other modules.
 	go.etcd.io/raft/v3 v3.7.0
+	// Traces, in a form that every collector accepts.
 	go.opentelemetry.io/otel v1.45.0
+	// Exports spans over gRPC, which the binary contains anyway.
 	go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc v1.45.0
+	// Samples and batches spans.
 	go.opentelemetry.io/otel/sdk v1.45.0
+	// Spans.
 	go.opentelemetry.io/otel/trace v1.45.0
+	// Tests only. Receives traces as a collector does.
 	go.opentelemetry.io/proto/otlp v1.11.0
+	// Reads the configuration, with line numbers for error messages. It is the successor of the
+	// archived gopkg.in/yaml.v3.
 	go.yaml.in/yaml/v3 v3.0.6
+	// HTTP/2's frame types, with which the server parses gRPC's connections. Tests use it for
+	// clients that break the protocol.
 	golang.org/x/net v0.62.0
+	// fdatasync, fallocate, free space, record locks and clocks, some of which package syscall
+	// lacks.
 	golang.org/x/sys v0.49.0
+	// Distinguishes a terminal from a pipe. File modes would mistake /dev/null for a terminal.
 	golang.org/x/term v0.47.0
+	// Converts files that were saved as UTF-16.
 	golang.org/x/text v0.43.0
+	// Rate limits for clients.
 	golang.org/x/time v0.15.0
+	// The HTTP routes that etcd's API declares, from which the JSON gateway takes its paths.
 	google.golang.org/genproto/googleapis/api v0.0.0-20260817212433-ac3dfec99bb1
+	// Structured error details, so that clients need not parse messages.
 	google.golang.org/genproto/googleapis/rpc v0.0.0-20261026165753-2ffab32bce7e
+	// The API, and the streams between nodes.
 	google.golang.org/grpc v1.85.0
+	// The messages of the API and the format of commands. Hot paths use protowire, without
+	// reflection. gogo/protobuf is unmaintained.
 	google.golang.org/protobuf v1.36.12
+	// Tests only. A second parser of Jepsen's notation, with which ours is compared.
 	olympos.io/encoding/edn v0.0.0-20201019073823-d3554ca0b0a3
+	// Tests only. Property tests with state machines and shrinking. testing/quick does not shrink.
 	pgregory.net/rapid v1.3.0
 )
 

@@ -220,15 +220,15 @@ func TestTheReadmesCommandsWork(t *testing.T) {
 		step.Run(t, r.shell(within(t), step.Script))
 	}
 
-	tour, usage, _ := strings.Cut(document(t, "README.md"), "## Use it\n")
-	check := examples(tour)
-	require.Len(t, check, 1)
-	walkthrough.Step{Script: check[0].command, ExitCode: 1}.Run(t, r.shell(within(t), check[0].command))
-	require.FileExists(t, filepath.Join(r.path, "report.html"))
-
-	all := examples(usage)
-	require.GreaterOrEqual(t, len(all), 10)
+	all := examples(document(t, "README.md"))
+	require.GreaterOrEqual(t, len(all), 4)
 	r.follow(t, all)
+
+	check := examples(document(t, "docs/linearizability.md"))
+	i := slices.IndexFunc(check, func(e example) bool { return strings.Contains(e.command, "stale-read") })
+	require.GreaterOrEqual(t, i, 0)
+	walkthrough.Step{Script: check[i].command, ExitCode: 1}.Run(t, r.shell(within(t), check[i].command))
+	require.FileExists(t, filepath.Join(r.path, "report.html"))
 }
 
 // The examples of the API ask node 1 without -L, so it leads here.
@@ -237,7 +237,7 @@ func TestTheCommandsOfTheAPIWork(t *testing.T) {
 	needs(t, "bash", "curl")
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
 	mustRun(t, binary, "transfer-leader", "1", "--endpoint", endpoints(c))
-	all := examples(document(t, "docs/api.md") + document(t, "docs/grpc.md"))
+	all := examples(document(t, "docs/http.md") + document(t, "docs/grpc.md"))
 	require.GreaterOrEqual(t, len(all), 15)
 	newReader(t, c).follow(t, all)
 }

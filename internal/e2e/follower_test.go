@@ -55,14 +55,10 @@ func TestTheExamplesWorkThroughAFollower(t *testing.T) {
 	t.Parallel()
 	r := securedReader(t)
 	for page, before := range map[string]string{
-		"README.md": "del greeting", "docs/api.md": "del greeting", "docs/security.md": "put greeting hello",
+		"README.md": "del greeting", "docs/http.md": "del greeting", "docs/access.md": "put greeting hello",
 		"docs/grpc.md": "put greeting hello",
 	} {
-		text := document(t, page)
-		if page == "README.md" {
-			_, text, _ = strings.Cut(text, "## Use it\n")
-		}
-		all := slices.DeleteFunc(examples(text), func(e example) bool {
+		all := slices.DeleteFunc(examples(document(t, page)), func(e example) bool {
 			return !regexp.MustCompile(`^(curl|grpcurl|lockstep (kv|status))\b`).MatchString(e.command)
 		})
 		require.NotEmpty(t, all)
@@ -118,9 +114,7 @@ BLOCKS
 `
 
 func (r *reader) goClient(t *testing.T) {
-	connect := goBlock.FindStringSubmatch(document(t, "README.md"))
 	blocks := goBlock.FindAllStringSubmatch(document(t, "docs/client.md"), -1)
-	require.NotNil(t, connect)
 	require.GreaterOrEqual(t, len(blocks), 3)
 	locks := []string{"", ""} // the blocks of that page belong together
 	for _, b := range goBlock.FindAllStringSubmatch(document(t, "docs/locks.md"), -1) {
@@ -130,7 +124,7 @@ func (r *reader) goClient(t *testing.T) {
 	blocks = append(blocks, locks)
 	var body strings.Builder
 	body.WriteString(blocks[0][1])
-	for _, b := range append([][]string{connect}, blocks[1:]...) {
+	for _, b := range blocks[1:] {
 		body.WriteString("{\n" + declares.ReplaceAllString(b[1], "$0\nif err != nil {\nreturn err\n}\n_ = $1") + "}\n")
 	}
 	text := strings.ReplaceAll(body.String(), "client.Config{",

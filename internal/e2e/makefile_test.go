@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A reader who runs `make bench` can confirm what the README's picture shows.
+// A reader who runs `make bench` can confirm what the picture in docs/benchmarks.md shows.
 func TestMakeBenchRunsWhatThePictureShows(t *testing.T) {
 	t.Parallel()
 	needs(t, "make")

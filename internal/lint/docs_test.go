@@ -76,22 +76,21 @@ func imported(t *testing.T) map[string]string {
 
 func TestEveryDependencyIsExplained(t *testing.T) {
 	inRoot(t)
-	text, err := os.ReadFile("CONTRIBUTING.md")
+	text, err := os.ReadFile("go.mod")
 	require.NoError(t, err)
 	listed := map[string]bool{}
-	ours, _, _ := strings.Cut(string(text), "## Tools")
-	for _, m := range regexp.MustCompile("(?m)^\\| `([^`]+)`").FindAllStringSubmatch(ours, -1) {
+	for _, m := range regexp.MustCompile(`(?m)^\t// .*\n\t(\S+) v`).FindAllStringSubmatch(string(text), -1) {
 		listed[m[1]] = true
 	}
 	by := imported(t)
 	for module, name := range by {
 		if !listed[module] {
-			t.Errorf("%s imports %s, which CONTRIBUTING.md does not explain", name, module)
+			t.Errorf("%s imports %s, which no comment in go.mod explains", name, module)
 		}
 	}
 	for module := range listed {
 		if by[module] == "" {
-			t.Errorf("CONTRIBUTING.md explains %s, which nothing imports", module)
+			t.Errorf("go.mod explains %s, which nothing imports", module)
 		}
 	}
 }
