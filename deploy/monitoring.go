@@ -1,6 +1,6 @@
 // Package deploy embeds the files for Prometheus and Grafana, which `lockstep up` writes into its
 // directory. The other files of this directory are recipes for deployments: see
-// docs/deployment.md.
+// docs/monitoring.md.
 package deploy
 
 import "embed"

@@ -104,7 +104,7 @@ func (c *controller) acquire(method string, q *etcdmodel.LockMessage) {
 }
 
 // checkKeyAfterWait verifies what becomes of the key of a call of Lock or Campaign; see
-// docs/locks.md. own is that key as the call wrote it.
+// package cluster/etcd. own is that key as the call wrote it.
 func (c *controller) checkKeyAfterWait(k *etcdCall, q *etcdmodel.LockMessage, own *mvccpb.KeyValue, err error) string {
 	mayContinue := status.Code(err) == codes.Unavailable && q.Lease != 0
 	switch now := c.history.Get(string(own.Key), c.history.Revision()); {

@@ -65,4 +65,7 @@
 //   - A second call with the same lease writes the key again, and only the latest call deletes the
 //     key when it is cancelled. Campaign fails if its key was deleted while it waited.
 //   - Errors that call for a retry or a login keep their gRPC codes. etcd reports UNKNOWN.
+//
+// If a response's keys are read again for each part, a compaction meanwhile closes the connection,
+// since gRPC can't fail a message that has begun.
 package etcd

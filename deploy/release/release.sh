@@ -85,6 +85,10 @@ for platform; do
 
 	(cd "$work/lockstep" && "$work/tools/nfpm" package -f "$root/deploy/release/nfpm.yaml" -t "../out/$name.deb" >/dev/null)
 	$engine || continue
+	if [ "$arch" != "$(docker version --format '{{.Server.Arch}}')" ] && ! docker buildx version >/dev/null 2>&1; then
+		say "the image for $platform is left out, because Docker needs its plugin buildx for another architecture"
+		continue
+	fi
 
 	cp "$work/lockstep/lockstep" "$work/image/bin/image/"
 	docker build -q --platform "$platform" --target prebuilt -t "$image:v$version" -f Dockerfile "$work/image" >/dev/null

@@ -164,7 +164,7 @@ func (r *sizeRun) configure() error {
 }
 
 // checkFits refuses a run that the nodes' memory limit, the machine's memory or the disk can't
-// hold. It follows the advice on sizes in docs/operations.md.
+// hold. It follows the advice on sizes in docs/sizing.md.
 func (r *sizeRun) checkFits() error {
 	nodes, keys, limit := float64(r.nodes), float64(r.workload.Keys), float64(r.memoryLimit)
 	item := float64(r.workload.KeyBytes + r.workload.ValueBytes + kv.ItemOverheadBytes)

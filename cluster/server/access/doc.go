@@ -25,4 +25,8 @@
 //   - A file is loaded completely or not at all.
 //   - A lookup allocates nothing, except that of a login token; see List.Login.
 //   - The timing of a lookup reveals nothing about other callers' tokens.
+//
+// The list is a file on each node, not part of the store, because an operator must be able to log
+// in to a cluster without a leader. Signed tokens would need keys, clocks and a revocation list,
+// and would only save a lookup in memory.
 package access

@@ -32,7 +32,7 @@ type Generator struct {
 	// Tag, unless it is empty, is appended with a counter to each value that is put and not empty.
 	Tag string
 	// Differences also draws requests to which Lockstep responds differently from etcd, as
-	// docs/etcd.md lists them, and those for which a server chooses an ID.
+	// package cluster/etcd lists them, and those for which a server chooses an ID.
 	Differences bool
 
 	tagged    int               // the number of values with a tag

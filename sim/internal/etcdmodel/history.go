@@ -2,7 +2,7 @@
 // requests on the history that the reference model (package model) has derived from the committed
 // log. It shares no logic with package etcd, and all its revisions are in etcd's numbering.
 //
-// Start with Call for requests, and with Watch for the responses of a watch. Where docs/etcd.md
+// Start with Call for requests, and with Watch for the responses of a watch. Where cluster/etcd
 // lists a difference from etcd, this package states Lockstep's behaviour. Functions that check
 // something return a description of the violation, or "" if there is none.
 package etcdmodel

@@ -213,7 +213,7 @@ type ServerConfig struct {
 }
 
 // TracingConfig configures the export of traces to a collector, with OTLP over gRPC. The OTEL_*
-// environment variables also apply; see docs/metrics.md.
+// environment variables also apply; see tracing.Options.
 type TracingConfig struct {
 	Enabled bool `koanf:"enabled"` // default false
 	// Endpoint is the collector, as http://host:port or https://host:port. If it is empty,

@@ -17,4 +17,7 @@
 //   - HTTP/2 needs TLS and a client that also offers HTTP/1.1; other HTTP/2 requests get 415. One
 //     connection carries either gRPC or other requests, so a proxy must separate the two.
 //   - /debug is not served. Go's profiles are on the admin address.
+//
+// A metric of etcd that has no meaning in Lockstep is omitted, not exported as a constant. The
+// series grpc_server_* and etcd_network_client_grpc_* count only etcd's API and its JSON gateway.
 package etcdhttp

@@ -9,5 +9,9 @@
 //   - etcd_server.go builds the server of etcd's API, and the other etcd_*.go connect package etcd.
 //     gateway_call.go runs the same handlers for the JSON gateway.
 //   - frame_conn.go, call.go, sender.go, codec.go and decode.go keep gRPC's buffers within the
-//     memory budgets. They depend on details of grpc-go, which CONTRIBUTING.md lists.
+//     memory budgets. They depend on details of grpc-go, which grpc_assumptions_test.go in
+//     package server lists.
+//
+// Without a leader, etcd's API lets only those calls wait that clientv3 would not repeat. If all
+// waited, as in etcd, one node that is cut off would block a third of the reads.
 package grpcapi

@@ -38,4 +38,7 @@
 //
 // The last column names the state that a script owns. Other scripts change it through that script's
 // functions. A function whose name begins with "follow" runs in a Task until the location changes.
+//
+// The page writes with transactions, because only they can keep a key's lease, and name the keys
+// "." and "..".
 package keybrowser

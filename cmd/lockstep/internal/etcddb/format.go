@@ -3,6 +3,8 @@
 //
 // Open verifies a file and finds its newest keys, Source.Load converts them, and Export writes a
 // file. Errors carry their exit codes.
+//
+// There is no copying from a running etcd with a watch, since importing a gigabyte takes seconds.
 package etcddb
 
 import (

@@ -15,6 +15,9 @@
 //
 // Unlike under flock, the command inherits what Go's runtime has changed: closed descriptors 0 to 2
 // are open on /dev/null, and most signals are neither blocked nor ignored (see inheritedIgnored).
+//
+// The command does not get the terminal in a process group of its own: a pager in the same pipeline
+// would lose the terminal, and the calling script would not see Ctrl-C.
 package lock
 
 import (
