@@ -68,8 +68,8 @@
 //     apply a transaction that the other nodes refuse.
 //   - Flattening the chunks that are nested in a snapshot file: it saves 16 bytes and a checksum
 //     for each 256 KiB, and the reader of the nested form would have to stay.
-//   - Deduplicating retries by time, or by conditional writes alone: a retried "must not exist"
-//     that fails does not show who created the key.
+//   - Expiring a session's results by time, or relying on conditional writes alone: a retried
+//     "must not exist" that fails does not show who created the key.
 //   - Revoking a key's private lease with a second command: two concurrent refreshes would delete
 //     the key.
 //   - One command for many keep-alives: commands take only a twentieth of their CPU time.

@@ -112,7 +112,7 @@ func (f *Fault) validate(p *Plan) error {
 		return fmt.Errorf("at %v for %v", f.At, f.For)
 	}
 	if !slices.Contains(Kinds(), f.Do) && !slices.Contains(plan.Kinds(), f.Do) {
-		return fmt.Errorf("unknown fault %q", f.Do)
+		return fmt.Errorf("unknown fault %q; the kinds are %v", f.Do, Kinds())
 	}
 	switch f.Do {
 	case plan.Flap, plan.Storm, Reset:

@@ -4,7 +4,8 @@
 // New creates a node's Tracer. A nil *Tracer means that tracing is off. The server that receives a
 // request starts its span, and the node's driver adds the stages with Request.Finish. Spans never
 // contain keys or values. The resource attribute service.namespace is the cluster's name, and
-// service.instance.id is the node id. A request's span may have these children:
+// service.instance.id is the node id. A request's span is named like the metrics' label method,
+// and ends when the response is written. It may have these children:
 //
 //   - queue: until its log entry is handed to the disk, or the event loop takes a read or a
 //     request to forward

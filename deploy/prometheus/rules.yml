@@ -135,6 +135,7 @@ groups:
       #
       # A voter that is far from all others counts as slow, and the cluster undoes a `lockstep
       # transfer-leader` to it. If it must lead, set `raft.avoid-slow-nodes: false` on all nodes.
+      # After a transfer that did not help, the cluster waits 30 minutes before the next one.
       - alert: LockstepSlowNode
         expr: max by (namespace, job, member, cause) (lockstep_member_slow) == 1
         for: 2m

@@ -34,8 +34,7 @@ func TestPlantABug(t *testing.T) {
 	dir := t.TempDir()
 	origin, state := filepath.Join(dir, "origin"), writeFile(t, dir, "state", "")
 	env := append(os.Environ(), "GOPROXY=off", "GOWORK=off", "GOMAXPROCS=2", "MAKEFLAGS=", "MAKELEVEL=",
-		"GIT_CONFIG_GLOBAL="+os.DevNull, "GIT_ALLOW_PROTOCOL=file", "GIT_CONFIG_COUNT=1",
-		"GIT_CONFIG_KEY_0=url."+origin+".insteadOf", "GIT_CONFIG_VALUE_0=https://github.com/lockstepdb/lockstep")
+		"GIT_CONFIG_GLOBAL="+os.DevNull, "GIT_ALLOW_PROTOCOL=file")
 	for _, args := range []string{
 		"init --quiet", "add --all",
 		"-c user.name=test -c user.email=test@example.com -c gc.auto=0 -c maintenance.auto=false commit -qm copy",
@@ -49,7 +48,7 @@ func TestPlantABug(t *testing.T) {
 	for _, step := range walkthrough.Read(t, "../../docs/walkthroughs/plant-a-bug.md") {
 		step.Output = seedsFailure.ReplaceAllString(step.Output, "$1 …\n…\n")
 		shell := exec.CommandContext(t.Context(), "bash", "-c", continuedShell, "bash", state, step.Script)
-		shell.Dir, shell.Env = dir, env
+		shell.Dir, shell.Env = origin, env
 		out := step.Run(t, shell)
 		t.Logf("%s%s", step.Script, out)
 		printed.WriteString(out)

@@ -66,7 +66,7 @@ const reportHead = `# How fast the simulator finds planted bugs
 
 <!-- Written by the command below. -->
 
-This page shows how much CPU time [the simulator](../../docs/simulator.md) needs to find [planted bugs](bank) with random seeds. We chose these bugs ourselves; [the evaluation](../../docs/evaluation.md) has a fairer measure.
+This page shows how much CPU time [the simulator](../../docs/simulator.md) needs to find [planted bugs](bank) with random seeds. We chose these bugs ourselves; [the evaluation](../../docs/evaluation.md) has a fairer measure. The table [omits later bugs](bank/README.md), some of which a search has missed, and a bug may have become harder to find since it was measured.
 
 The times of the %d bugs in the table add up to %s of CPU time.%s
 

@@ -402,7 +402,7 @@ func (f *Fault) validate(p *Plan) error {
 	case CrashAll, Rolling, Ring:
 		return nil
 	}
-	return fmt.Errorf("unknown fault %q", f.Do)
+	return fmt.Errorf("unknown fault %q; the kinds are %v", f.Do, Kinds())
 }
 
 // validateTrigger checks that the fields When and After fit each other and the fault's target.

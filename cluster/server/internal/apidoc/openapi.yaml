@@ -27,7 +27,8 @@ info:
     semicolon, and quotes around a key, must be percent-encoded too.
 
     If the node has an access list, send a token as `Authorization: Bearer TOKEN`, or present a client certificate. If a
-    proxy needs `Authorization` for its own password, send `Lockstep-Token: TOKEN` instead.
+    proxy needs `Authorization` for its own password, send `Lockstep-Token: TOKEN` instead. Clients keep that header
+    when they follow a redirect, so send it only to servers that you trust.
 servers:
   - url: /
     description: this node
