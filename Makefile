@@ -12,14 +12,14 @@ BENCH   ?= .
 IMAGE   ?= lockstep
 K6      ?= v1.8.1
 
-VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo devel)
+VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo devel)
 COMMIT  := $(shell git rev-parse --short=12 HEAD 2>/dev/null)
 BUILD   := github.com/lockstepdb/lockstep/cmd/lockstep/internal/build
 LDFLAGS := -X $(BUILD).version=$(VERSION) -X $(BUILD).commit=$(COMMIT)
 
 TOOLS     := $(CURDIR)/bin/tools
 PROTOS    := kv/kvpb bench/driver/kvstorepb cluster/internal/lockpb
-PLATFORMS := linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
+PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
 # Everything is built as the released binary is, so that each package is compiled only once. With cgo
 # a node could not set the timer slack of its threads, and would use more CPU time.

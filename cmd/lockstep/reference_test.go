@@ -54,7 +54,7 @@ func commandReference(t *testing.T) string {
 			}
 			links = append(links, fmt.Sprintf("[%s](#lockstep-%[1]s)", top.Name()))
 			eachCommand(top, func(c *cobra.Command, _ []string) {
-				if !c.Hidden && c.Parent().Name() != "completion" {
+				if !c.Hidden {
 					writeCommand(&sections, c, connection)
 				}
 			})

@@ -24,8 +24,12 @@ contents:
   - {src: man/*, dst: /usr/share/man/man1/}
   - {src: "*.md", dst: /usr/share/doc/lockstep/}
   - {src: docs, dst: /usr/share/doc/lockstep/docs, type: tree}
+  - {src: deploy, dst: /usr/share/doc/lockstep/deploy, type: tree}
+  - {src: kv, dst: /usr/share/doc/lockstep/kv, type: tree}
+  - {src: ../changelog.gz, dst: /usr/share/doc/lockstep/changelog.gz}
+  - {src: THIRD_PARTY_LICENSES, dst: /usr/share/doc/lockstep/THIRD_PARTY_LICENSES}
   - {src: lockstep.example.yaml, dst: /usr/share/doc/lockstep/examples/lockstep.yaml}
   - {src: LICENSE, dst: /usr/share/doc/lockstep/copyright}
 scripts:
-  postinstall: ../deb/postinstall.sh
-  preremove: ../deb/preremove.sh
+  postinstall: ../postinstall.sh
+  preremove: ../preremove.sh

@@ -22,7 +22,6 @@ root=$PWD go=${GO:-go} image=${IMAGE:-lockstep}
 tar=$(command -v gtar || echo tar)
 
 git rev-parse -q --verify HEAD >/dev/null || fail "a release is built from a commit; run this in a clone"
-[[ $("$tar" --version) == *GNU* ]] || fail "GNU tar is missing; on macOS, run: brew install gnu-tar"
 [[ $image =~ ^([a-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._/-]*$ ]] ||
 	fail "IMAGE is \"$image\"; write a name in lower case, without a tag"
 for platform; do
@@ -33,15 +32,29 @@ done
 export TZ=UTC LC_ALL=C SOURCE_DATE_EPOCH
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
 commit_time() { git log -1 --format=%cd --date="format-local:$1"; }
-commit=$(git rev-parse --short=12 HEAD)
 dirty=$([ -z "$(git status --porcelain)" ] || echo .dirty)
+commit=$(git rev-parse --short=12 HEAD)$dirty
 tag=${VERSION:-}
 if [ -z "$tag$dirty" ]; then tag=$(git describe --tags --exact-match --match 'v*' 2>/dev/null || true); fi
-tag=${tag:-v0.0.0-$(commit_time %Y%m%d%H%M%S).g$commit$dirty}
+if [ -z "$tag" ]; then
+	# As with Go's pseudo-versions, a development version sorts after the last release.
+	last=$(git describe --tags --abbrev=0 --match 'v*.*.*' --exclude '*-*' 2>/dev/null || echo v0.0.-1)
+	tag=${last%.*}.$((${last##*.} + 1))-$(commit_time %Y%m%d%H%M%S).g$commit
+fi
 number='(0|[1-9][0-9]*)'
-[[ $tag =~ ^v?$number\.$number\.$number(-[0-9A-Za-z]+(\.[0-9A-Za-z]+)*)?$ ]] ||
+part="($number|[0-9]*[A-Za-z][0-9A-Za-z]*)"
+[[ $tag =~ ^v?$number\.$number\.$number(-$part(\.$part)*)?$ ]] ||
 	fail "\"$tag\" is not a version; write v1.2.3 or v1.2.3-rc.1"
 export version=${tag#v}
+[ -z "$dirty" ] || say "warning: the checkout has changes that are not committed"
+
+[[ $("$tar" --version) == *GNU* ]] || fail "GNU tar is missing; on macOS, run: brew install gnu-tar"
+engine=true
+if ! docker version >/dev/null 2>&1; then
+	[ "$image" = lockstep ] || fail "IMAGE is set, but no Docker engine responds; start one"
+	say "the image is left out, because no Docker engine responds"
+	engine=false
+fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -53,6 +66,21 @@ pack() {
 		--mode=u=rwX,go=rX -cf - "${@:3}" | gzip -n >"$work/out/$1"
 }
 
+# copy DIRECTORY PATH... copies the files that git tracks, with their paths, and follows links.
+copy() { git ls-files -z "${@:2}" | "$tar" -chf - --null -T - | "$tar" -xf - -C "$1"; }
+
+# licences prints the licences and notices of Go, and of all modules in the binary.
+licences() {
+	{
+		echo "Go $("$go" env GOROOT)"
+		"$go" list -deps -f '{{with .Module}}{{if not .Main}}{{.Path}} {{.Dir}}{{end}}{{end}}' ./cmd/lockstep
+	} | sort -u | while read -r module dir; do
+		for file in "$dir"/{LICEN[CS]E,COPYING,NOTICE}*; do
+			if [ -f "$file" ]; then printf '\n==== %s: %s\n\n' "$module" "${file##*/}" && cat "$file"; fi
+		done
+	done
+}
+
 say "building the tools, completions and manual pages of v$version"
 "$go" -C deploy/release build -o "$work/tools/" github.com/goreleaser/nfpm/v2/cmd/nfpm \
 	github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod
@@ -62,13 +90,11 @@ for shell in bash zsh fish; do
 done
 "$work/tools/manpages" "$work/lockstep/man" "v$version" "$(commit_time %Y-%m-%d)"
 gzip -9n "$work"/lockstep/man/*
-cp -R LICENSE README.md CHANGELOG.md SECURITY.md docs deploy/lockstep.example.yaml deploy/systemd/lockstep.service \
-	"$work/lockstep/"
-cp -R deploy/deb "$work/"
-chmod -R u=rwX,go=rX "$work/lockstep"
-
-engine=true
-docker version >/dev/null 2>&1 || { engine=false && say "the image is left out, because no Docker engine responds"; }
+copy "$work/lockstep" LICENSE README.md CHANGELOG.md SECURITY.md docs kv/kvpb/kv.proto deploy/systemd \
+	deploy/prometheus/{prometheus,rules}.yml deploy/grafana/provisioning/dashboards/lockstep.json
+cp deploy/lockstep.example.yaml deploy/systemd/lockstep.service "$work/lockstep/"
+cp deploy/deb/*.sh "$work/"
+gzip -9n <CHANGELOG.md >"$work/changelog.gz"
 
 for platform; do
 	os=${platform%/*}
@@ -78,8 +104,11 @@ for platform; do
 	build=github.com/lockstepdb/lockstep/cmd/lockstep/internal/build
 	CGO_ENABLED=0 GOOS=$os GOARCH=$arch "$go" build -trimpath -buildvcs=false -o "$work/lockstep/lockstep" \
 		-ldflags "-s -w -X $build.version=v$version -X $build.commit=$commit" ./cmd/lockstep
+	CGO_ENABLED=0 GOOS=$os GOARCH=$arch licences >"$work/lockstep/THIRD_PARTY_LICENSES"
+	chmod -R u=rwX,go=rX "$work/lockstep"
+	find "$work/lockstep" -exec touch -t "$(commit_time %Y%m%d%H%M.%S)" {} +
 	pack "$name.tar.gz" "$work/lockstep" --transform "s,^\.,$name," .
-	"$work/tools/cyclonedx-gomod" bin -json -noserial -notimestamp -version "v$version" \
+	"$work/tools/cyclonedx-gomod" bin -json -std -noserial -notimestamp -version "v$version" \
 		-output "$work/out/$name.sbom.json" "$work/lockstep/lockstep"
 	[ "$os" = linux ] || continue
 
@@ -90,18 +119,20 @@ for platform; do
 		continue
 	fi
 
-	cp "$work/lockstep/lockstep" "$work/image/bin/image/"
-	docker build -q --platform "$platform" --target prebuilt -t "$image:v$version" -f Dockerfile "$work/image" >/dev/null
+	cp "$work"/lockstep/{lockstep,LICENSE,THIRD_PARTY_LICENSES} "$work/image/bin/image/"
+	docker build -q --platform "$platform" --target prebuilt -t "$image:v$version" -f Dockerfile \
+		--label "org.opencontainers.image.version=v$version" --label "org.opencontainers.image.revision=$commit" \
+		"$work/image" >/dev/null
 	docker save "$image:v$version" | gzip -n >"$work/out/$name.image.tar.gz"
 	docker rmi "$image:v$version" >/dev/null # the next platform takes the same name
 done
 
-mkdir "$work/chart"
-cp -RL deploy/helm/lockstep "$work/chart/"
+chart=deploy/helm/lockstep
+copy "$work" $chart
 sed -e "s/^version: .*/version: $version/" -e "s/^appVersion: .*/appVersion: v$version/" \
-	deploy/helm/lockstep/Chart.yaml >"$work/chart/lockstep/Chart.yaml"
-sed "s,^  repository: .*,  repository: $image," deploy/helm/lockstep/values.yaml >"$work/chart/lockstep/values.yaml"
-pack "lockstep-$version.tgz" "$work/chart" lockstep
+	$chart/Chart.yaml >"$work/$chart/Chart.yaml"
+sed "s,^  repository: .*,  repository: $image," $chart/values.yaml >"$work/$chart/values.yaml"
+pack "lockstep-$version.tgz" "$work/deploy/helm" lockstep
 
 # An earlier release in the directory is replaced only now that this one is complete.
 cd "$work/out"

@@ -3,6 +3,7 @@ package validate
 import (
 	"context"
 	"crypto/sha256"
+	"debug/buildinfo"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -35,10 +36,17 @@ type release struct {
 // builds only this machine's platform.
 func TestRelease(t *testing.T) {
 	r := release{dir: *releaseDir}
+	image := "lockstep"
+	if hasDocker() {
+		image = "registry.example.org/lockstep"
+	}
 	if r.dir == "" {
+		if _, err := exec.LookPath("gtar"); err != nil && runtime.GOOS == "darwin" {
+			t.Skip("a release needs GNU tar: brew install gnu-tar")
+		}
 		r.dir = t.TempDir()
 		build := exec.Command(releaseScript, r.dir, runtime.GOOS+"/"+runtime.GOARCH)
-		build.Env = append(os.Environ(), "VERSION=v1.2.3-rc.1", "IMAGE=registry.example.org/lockstep")
+		build.Env = append(os.Environ(), "VERSION=v1.2.3-rc.1", "IMAGE="+image)
 		succeed(t, build)
 	}
 	var err error
@@ -52,7 +60,7 @@ func TestRelease(t *testing.T) {
 	r.version = chart.Metadata.Version
 	r.image = fmt.Sprint(chart.Values["image"].(map[string]any)["repository"], ":v", r.version)
 	if *releaseDir == "" {
-		require.Equal(t, "registry.example.org/lockstep:v1.2.3-rc.1", r.image)
+		require.Equal(t, image+":v1.2.3-rc.1", r.image)
 	}
 
 	t.Run("checksums", r.testChecksums)
@@ -90,8 +98,16 @@ func (r *release) testArchive(t *testing.T) {
 	dir = filepath.Join(dir, filepath.Base(r.file("")))
 	for _, name := range []string{
 		"LICENSE", "docs/README.md", "lockstep.service", "completions/lockstep.zsh", "man/lockstep-kv-put.1.gz",
+		"kv/kvpb/kv.proto", "deploy/prometheus/rules.yml",
 	} {
 		require.FileExists(t, filepath.Join(dir, name))
+	}
+	licences := readFile(t, filepath.Join(dir, "THIRD_PARTY_LICENSES"))
+	info, err := buildinfo.ReadFile(filepath.Join(dir, "lockstep"))
+	require.NoError(t, err)
+	require.NotEmpty(t, info.Deps)
+	for _, module := range info.Deps {
+		require.True(t, strings.Contains(licences, "\n==== "+module.Path+": "), "no licence of %s", module.Path)
 	}
 	r.use(t, filepath.Join(dir, "lockstep"))
 }
@@ -141,14 +157,23 @@ func (r *release) testPackage(t *testing.T) {
 	require.NoFileExists(t, root+started[1])
 }
 
+func hasDocker() bool { return exec.Command("docker", "version").Run() == nil }
+
 func (r *release) testImage(t *testing.T) {
-	if exec.Command("docker", "version").Run() != nil || runtime.GOOS != "linux" {
+	if !hasDocker() || runtime.GOOS != "linux" {
 		t.Skip("no Docker engine responds on Linux, so the release has no image for this machine")
 	}
 	succeed(t, exec.Command("docker", "load", "--input", r.file(".image.tar.gz")))
 	defer func() { succeed(t, exec.Command("docker", "rmi", r.image)) }()
-	out := succeed(t, exec.Command("docker", "run", "--rm", "--network", "none", r.image, "version"))
-	require.Contains(t, out, "lockstep v"+r.version+" ")
+	id := strings.TrimSpace(succeed(t, exec.Command("docker", "run", "--detach", "--network", "none", r.image,
+		"serve", "--node", "1", "--insecure")))
+	defer func() { succeed(t, exec.Command("docker", "rm", "--force", "--volumes", id)) }()
+	inside := func(args ...string) string {
+		return succeed(t, exec.Command("docker", append([]string{"exec", id, "/lockstep"}, args...)...))
+	}
+	require.Contains(t, inside("version"), "lockstep v"+r.version+" ")
+	inside("kv", "put", "greeting", "hello", "--timeout", patience.String())
+	inside("healthcheck")
 }
 
 // use runs a cluster and the four tools in an empty directory, with neither Go nor a checkout.
@@ -191,6 +216,7 @@ func TestReleaseRefusesBadInput(t *testing.T) {
 	for _, c := range []struct{ variable, platform, message string }{
 		{"VERSION=1.2", "linux/amd64", "is not a version"},
 		{"VERSION=v1.2.3/x", "linux/amd64", "is not a version"},
+		{"VERSION=v1.2.3-rc.01", "linux/amd64", "is not a version"},
 		{"IMAGE=lockstep:v1", "linux/amd64", "without a tag"},
 		{"VERSION=v1.2.3", "windows/amd64", "unknown platform"},
 	} {

@@ -31,6 +31,7 @@ func main() {
 func writePages(c *cobra.Command, dir, version, date string) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, ".TH %q 1 %q %q \"Lockstep Manual\"\n", strings.ToUpper(pageName(c)), date, "lockstep "+version)
+	b.WriteString(".nh\n.ad l\n") // hyphenation would break commands and URLs
 	fmt.Fprintf(&b, ".SH NAME\n%s \\- %s\n", escape(pageName(c)), escape(c.Short))
 	if c.Runnable() {
 		fmt.Fprintf(&b, ".SH SYNOPSIS\n.B %s\n", escape(c.UseLine()))
