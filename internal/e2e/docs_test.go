@@ -223,12 +223,25 @@ func TestTheReadmesCommandsWork(t *testing.T) {
 	all := examples(document(t, "README.md"))
 	require.GreaterOrEqual(t, len(all), 4)
 	r.follow(t, all)
+}
 
-	check := examples(document(t, "docs/linearizability.md"))
-	i := slices.IndexFunc(check, func(e example) bool { return strings.Contains(e.command, "stale-read") })
-	require.GreaterOrEqual(t, i, 0)
-	walkthrough.Step{Script: check[i].command, ExitCode: 1}.Run(t, r.shell(within(t), check[i].command))
-	require.FileExists(t, filepath.Join(r.path, "report.html"))
+func TestTheCheckersExamplesWork(t *testing.T) {
+	t.Parallel()
+	needs(t, "bash", "curl")
+	r := newReader(t, start(t, testcluster.Options{Nodes: 1}))
+	page := document(t, "docs/linearizability.md")
+	history := regexp.MustCompile("(?s)```json\n(.*?)```").FindStringSubmatch(page)
+	require.NotNil(t, history)
+	writeFile(t, r.path, "history.jsonl", history[1])
+	all := examples(page)
+	require.Len(t, all, 2)
+	for _, e := range all {
+		out := walkthrough.Step{Script: e.command, ExitCode: 1}.Run(t, r.shell(within(t), e.command))
+		require.Contains(t, out, "stale-read")
+		require.NoError(t, os.Remove(filepath.Join(r.path, "report.html")))
+	}
+	writeFile(t, r.path, "history.jsonl", strings.Replace(history[1], `"observed":"v1"`, `"observed":"v2"`, 1))
+	walkthrough.Step{Script: all[0].command}.Run(t, r.shell(within(t), all[0].command))
 }
 
 // The examples of the API ask node 1 without -L, so it leads here.

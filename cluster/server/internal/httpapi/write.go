@@ -39,7 +39,7 @@ func (x *exchange) serveWrite() {
 // earlierAttemptDetail explains ProblemDocument.EarlierAttempt.
 const earlierAttemptDetail = "If a client or proxy sent this request more than once, " +
 	"an earlier copy may have taken effect, and may be why the condition does not hold. " +
-	"Read the key to find out, or write in a session."
+	"Read the key to find out, or send writes with a request key or in a session."
 
 // writeResult responds with the result of a put or delete. inSession says whether the write belongs
 // to a session. If it does not, the response to a failed condition warns that an earlier attempt
