@@ -41,6 +41,7 @@ func TestRelease(t *testing.T) {
 		image = "registry.example.org/lockstep"
 	}
 	if r.dir == "" {
+		needsClone(t)
 		if _, err := exec.LookPath("gtar"); err != nil && runtime.GOOS == "darwin" {
 			t.Skip("a release needs GNU tar: brew install gnu-tar")
 		}
@@ -213,6 +214,7 @@ func (r *release) use(t *testing.T, binary string) {
 }
 
 func TestReleaseRefusesBadInput(t *testing.T) {
+	needsClone(t)
 	for _, c := range []struct{ variable, platform, message string }{
 		{"VERSION=1.2", "linux/amd64", "is not a version"},
 		{"VERSION=v1.2.3/x", "linux/amd64", "is not a version"},
@@ -227,6 +229,12 @@ func TestReleaseRefusesBadInput(t *testing.T) {
 		require.Equal(t, 64, build.ProcessState.ExitCode(), "%s", out)
 		require.Contains(t, string(out), c.message)
 		require.NoDirExists(t, dir)
+	}
+}
+
+func needsClone(t *testing.T) {
+	if exec.Command("git", "rev-parse", "HEAD").Run() != nil {
+		t.Skip("a release is built from a commit, and this is not a clone")
 	}
 }
 
