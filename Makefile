@@ -12,6 +12,8 @@ BENCH   ?= .
 IMAGE   ?= lockstep
 K6      ?= v1.8.1
 
+ACTIONLINT := v1.7.12
+
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo devel)
 COMMIT  := $(shell git rev-parse --short=12 HEAD 2>/dev/null)
 BUILD   := github.com/lockstepdb/lockstep/cmd/lockstep/internal/build
@@ -286,7 +288,7 @@ deploy-check: ## check the manifests, Helm chart, Compose file, dashboard, alert
 	$(GO) test ./deploy/... ./cmd/lockstep/internal/config
 	@if command -v promtool >/dev/null; then promtool check config deploy/prometheus/prometheus.yml && promtool test rules deploy/prometheus/rules_test.yml; \
 	else echo "the tests of the alerts are skipped: promtool is not installed; install Debian's package prometheus"; fi
-	cd deploy/release && $(GO) tool actionlint ../../.github/workflows/*.yml
+	$(GO) run github.com/rhysd/actionlint/cmd/actionlint@$(ACTIONLINT) .github/workflows/*.yml
 
 # ARGS="chaos status". The pages look best with the fonts Inter and Liberation Mono installed.
 pictures: build $(if $(ARGS),$(if $(findstring benchmark,$(ARGS)),peers),peers) ## renew docs/images from real runs; needs Chromium (4 min)
