@@ -216,14 +216,19 @@ func TestAnIdleNodeNearItsReserveKeepsItsSnapshot(t *testing.T) {
 	m.snapshot()
 	store := m.host.store
 	eventually(t, "the log goes", func() bool { return store.Stats().Segments <= 2 })
-	fs.SetCapacity(64 << 20)
+	// The disk must stay above the reserve. Below it the leader compacts the history, at a moment
+	// that the test does not control, and a snapshot then does free space.
+	fs.SetCapacity(72 << 20)
 	m.mustPut("other", "")
 	machine := m.host.Machine()
-	space, err := store.Measure(machine.Applied(), replica.SnapshotBytes(machine))
+	size := replica.SnapshotBytes(machine)
+	space, err := store.Measure(machine.Applied(), size)
 	require.NoError(t, err)
+	require.False(t, space.Low)
 	require.True(t, space.Tight)
 	require.False(t, space.Frees)
 
-	fs.SetCapacity(store.Stats().LogBytes + store.Stats().SnapshotBytes + 2<<20)
-	require.ErrorIs(t, store.MakeRoom(replica.SnapshotBytes(machine)), storage.ErrNoRoom)
+	// The log takes at least two segments of this, even after the node has removed its spare ones.
+	fs.SetCapacity(store.Stats().SnapshotBytes + 4<<20)
+	require.ErrorIs(t, store.MakeRoom(size), storage.ErrNoRoom)
 }
