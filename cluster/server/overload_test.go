@@ -136,6 +136,34 @@ func TestUnreadResponsesYieldTheirQuota(t *testing.T) {
 	})
 }
 
+func TestAPageIsReadOnlyWhenThereIsMemoryForIt(t *testing.T) {
+	t.Parallel()
+	g := start(t, func(o *Options) { o.RequestTimeout = time.Hour })
+	for i := range 16_000 { // their page is in the size class that exhaust takes
+		g.node.write(fmt.Sprintf("k/%05d", i), "v")
+	}
+	others := admission.Hold{Quota: g.Calls}
+	others.Add(g.Calls.Limit/2 + 1)
+	defer others.Close()
+	all, kv := g.exhaust(g.Leaving), g.kv()
+
+	var reader sync.WaitGroup
+	reader.Go(func() {
+		page, err := kv.Range(background(t), prefixed("k/"))
+		assert.NoError(t, err)
+		assert.Len(t, page.GetItems(), 16_000)
+	})
+	eventually(t, "the call waits", func() bool { return g.Leaving.Usage().Waiting == 1 })
+	assert.Contains(t, g.metricsText(), "lockstep_range_keys_total 0\n")
+	small, err := kv.Range(background(t), prefixed("k/0000"))
+	assert.NoError(t, err)
+	assert.Len(t, small.GetItems(), 10, "a small page does not wait")
+
+	all.Close()
+	reader.Wait()
+	assert.Contains(t, g.metricsText(), "lockstep_range_keys_total 16010\n")
+}
+
 func TestABodyOfUnknownLengthReservesInSteps(t *testing.T) {
 	own, etcd := startWithEtcd(t, nil)
 	for _, size := range []int{5000, 100_000, 1 << 20} {
