@@ -32,6 +32,7 @@ type fakeNode struct {
 	wake     chan struct{}
 	quit     chan struct{}
 	ended    chan struct{}
+	watchers sync.Map // the keys are the open *fakeWatcher
 
 	mu       sync.Mutex
 	machine  *kv.Machine
@@ -151,6 +152,9 @@ func (n *fakeNode) apply(c *kv.Command) kv.Result {
 	if err != nil {
 		panic(err)
 	}
+	for w := range n.watchers.Range {
+		signal(w.(*fakeWatcher).wake)
+	}
 	return results[0]
 }
 
@@ -187,7 +191,8 @@ func (n *fakeNode) Watch(_ context.Context, r watch.Request) (Watcher, error) {
 		return nil, n.watch
 	}
 	n.upgrade(2)
-	w := &pollingWatcher{n: n, r: r, revision: n.machine.Revision(), first: true}
+	w := &fakeWatcher{n: n, r: r, revision: n.machine.Revision(), first: true, wake: make(chan struct{}, 1)}
+	n.watchers.Store(w, nil)
 	if r.From > 0 {
 		w.revision = r.From - 1
 	}
@@ -195,8 +200,8 @@ func (n *fakeNode) Watch(_ context.Context, r watch.Request) (Watcher, error) {
 	return w, nil
 }
 
-// pollingWatcher looks at the machine again and again.
-type pollingWatcher struct {
+// fakeWatcher reads the machine's changes whenever the node has applied a command.
+type fakeWatcher struct {
 	n        *fakeNode
 	r        watch.Request
 	changes  kv.ChangeReader
@@ -204,9 +209,10 @@ type pollingWatcher struct {
 	revision uint64
 	first    bool
 	asked    atomic.Bool
+	wake     chan struct{}
 }
 
-func (w *pollingWatcher) Next(ctx context.Context) (*watch.Batch, error) {
+func (w *fakeWatcher) Next(ctx context.Context) (*watch.Batch, error) {
 	for w.err == nil {
 		b := &watch.Batch{}
 		for bytes := 0; bytes < 1<<20 && w.changes.Next(); {
@@ -218,7 +224,10 @@ func (w *pollingWatcher) Next(ctx context.Context) (*watch.Batch, error) {
 			}
 		}
 		w.err = w.changes.Err()
-		if w.err == nil && (w.first || len(b.Changes) > 0 || w.asked.Swap(false)) {
+		if w.err != nil {
+			break
+		}
+		if w.first || len(b.Changes) > 0 || w.asked.Swap(false) {
 			w.first, b.Revision = false, w.revision
 			return b, nil
 		}
@@ -227,7 +236,7 @@ func (w *pollingWatcher) Next(ctx context.Context) (*watch.Batch, error) {
 			w.err = &watch.StoppedError{From: w.revision + 1}
 		case <-ctx.Done():
 			return nil, ctx.Err()
-		case <-time.After(time.Millisecond):
+		case <-w.wake:
 		}
 	}
 	return nil, w.err
@@ -240,8 +249,12 @@ func within(key, from, end []byte) bool {
 	return bytes.Compare(key, from) >= 0 && (string(end) == "\x00" || bytes.Compare(key, end) < 0)
 }
 
-func (w *pollingWatcher) Progress() { w.asked.Store(true) }
-func (w *pollingWatcher) Close()    {}
+func (w *fakeWatcher) Progress() {
+	w.asked.Store(true)
+	signal(w.wake)
+}
+
+func (w *fakeWatcher) Close() { w.n.watchers.Delete(w) }
 
 // hold keeps requests from being answered, or lets them go.
 func (n *fakeNode) hold(held bool) {
