@@ -27,9 +27,11 @@ func needProc(t *testing.T) {
 // be measured.
 func TestAGroup(t *testing.T) {
 	needProc(t)
-	c := exec.Command("sh",
-		"-c", `i=0; (while [ $i -lt 300000 ]; do i=$((i+1)); done; echo done; exec sleep 60) & wait`)
+	// The child waits in a builtin, since a process has no resident memory during an exec.
+	c := exec.Command("sh", "-c", `i=0; (while [ $i -lt 300000 ]; do i=$((i+1)); done; echo done; read _); exit`)
 	c.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	_, err := c.StdinPipe() // stays open until Wait
+	require.NoError(t, err)
 	out, err := c.StdoutPipe()
 	require.NoError(t, err)
 	require.NoError(t, c.Start())

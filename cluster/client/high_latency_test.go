@@ -3,11 +3,13 @@ package client
 import (
 	"context"
 	"crypto/tls"
+	"errors"
 	"io"
 	"net"
 	"os"
 	"os/exec"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -119,10 +121,23 @@ func (n *names) point(ips ...string) {
 	n.ips = ips
 }
 
+// needLoopback skips the test unless this machine has the addresses. macOS has only 127.0.0.1.
+func needLoopback(t *testing.T, ips ...string) {
+	for _, ip := range ips {
+		l, err := net.Listen("tcp", ip+":0")
+		if errors.Is(err, syscall.EADDRNOTAVAIL) {
+			t.Skipf("this machine lacks the address %s; on macOS, run: sudo ifconfig lo0 alias %[1]s", ip)
+		}
+		require.NoError(t, err)
+		l.Close()
+	}
+}
+
 // A node that is replaced comes back under another address of its name, as pods do. gRPC's own
 // resolver would ask after half a minute.
 func TestANodeIsFoundUnderItsNewAddress(t *testing.T) {
 	t.Parallel()
+	needLoopback(t, "127.0.0.2", "127.0.0.3")
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		f := newFakeCluster(t, 1)
 		host, port, err := net.SplitHostPort(f.nodes[0].address)
@@ -169,6 +184,7 @@ func TestANameWithoutAnAddressIsReported(t *testing.T) {
 // hide the others.
 func TestOneAddressOfANameHangs(t *testing.T) {
 	t.Parallel()
+	needLoopback(t, "127.0.0.2")
 	f := newFakeCluster(t, 1)
 	host, port, err := net.SplitHostPort(f.nodes[0].address)
 	require.NoError(t, err)

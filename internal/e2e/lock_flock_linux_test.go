@@ -31,7 +31,8 @@ sleep 0.5; echo "received $n" | tee received`,
 // does so only if that lock is free.
 func lockShell(t *testing.T, c *testcluster.Cluster, wrapper string, args ...string) *exec.Cmd {
 	t.Helper()
-	shell := exec.CommandContext(within(t), "bash", append([]string{"--norc"}, args...)...)
+	// A shell can't trap a signal that was ignored when it started, as SIGHUP is under nohup.
+	shell := exec.CommandContext(within(t), "env", append([]string{"--default-signal", "bash", "--norc"}, args...)...)
 	shell.Dir = t.TempDir()
 	for name, text := range lockScripts {
 		writeFile(t, shell.Dir, name, text+"\n")
