@@ -301,6 +301,7 @@ func TestRandomLives(t *testing.T) {
 			"": r.invariants, "tick": r.Tick, "tick2": r.Tick, "deliver": r.Deliver, "deliver2": r.Deliver,
 			"persist": r.Persist, "persist2": r.Persist, "settle": r.Settle, "propose": r.Propose, "read": r.Read,
 			"restart": r.Restart, "save": r.Save, "sent": r.Sent, "transfer": r.Transfer, "cancel": r.Cancel,
+			"install": r.Install, "ended": r.Ended, "backup": r.Backup,
 		}
 		t.Repeat(actions)
 		r.converge(t)
@@ -328,6 +329,7 @@ func TestRandomLivesWithChanges(t *testing.T) {
 			"": r.invariants, "tick": r.Tick, "tick2": r.Tick, "deliver": r.Deliver, "deliver2": r.Deliver,
 			"persist": r.Persist, "settle": r.Settle, "settle2": r.Settle, "propose": r.Propose, "read": r.Read,
 			"restart": r.Restart, "save": r.Save, "sent": r.Sent, "transfer": r.Transfer, "cancel": r.Cancel,
+			"install": r.Install, "ended": r.Ended, "backup": r.Backup,
 			"change": r.Change, "change2": r.Change,
 		})
 	})

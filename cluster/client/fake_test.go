@@ -351,6 +351,9 @@ func (n *fakeNode) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnRespon
 	}
 	reads := false // which this server never returns
 	for _, one := range q.Transaction.Success {
+		if d := one.GetDelete(); d != nil {
+			c.Txn.Then = append(c.Txn.Then, kv.Op{Kind: kv.OpDelete, Key: d.Key, End: d.RangeEnd})
+		}
 		put := one.GetPut()
 		if reads = reads || put == nil; put != nil {
 			c.Txn.Then = append(c.Txn.Then, kv.Op{Kind: kv.OpPut, Key: put.Key, Value: put.Value, Lease: put.Lease})

@@ -99,6 +99,11 @@ func TestALockEndsWithItsHolder(t *testing.T) {
 	require.False(t, r.Succeeded, "the fence holds, although the old holder does not know")
 	require.NoError(t, now.Err())
 	require.NoError(t, now.Release())
+	select {
+	case <-now.Lost():
+	default:
+		t.Error("a released lock counts as lost")
+	}
 }
 
 // Who waits and gives up is no obstacle for those after it.

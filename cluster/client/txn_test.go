@@ -45,6 +45,23 @@ func TestATransactionWithoutASessionIsNotSentAgain(t *testing.T) {
 	require.ErrorIs(t, err, ErrUnknown)
 }
 
+func TestATransactionComparesAndDeletesAPrefix(t *testing.T) {
+	c, key := connect(t, newFakeCluster(t, 1)), []byte("a/1")
+	for _, k := range []string{"a", "a/2", "a/1", "a/1", "b"} {
+		_, err := c.Put(t.Context(), []byte(k), []byte("v"))
+		require.NoError(t, err)
+	}
+	for _, wrong := range []Compare{CompareValue(key, "=", []byte("w")), CompareCreateRevision(key, "=", 4)} {
+		r, err := c.Txn().If(wrong).Commit(t.Context())
+		require.NoError(t, err)
+		require.False(t, r.Succeeded)
+	}
+	r, err := c.Txn().If(CompareValue(key, "=", []byte("v")), CompareCreateRevision(key, "=", 3)).
+		Then(OpDeletePrefix([]byte("a/"))).Commit(t.Context())
+	require.NoError(t, err)
+	require.EqualValues(t, 2, r.Changed)
+}
+
 func TestTransactionsThatSayNothing(t *testing.T) {
 	c := connect(t, newFakeCluster(t, 1))
 	for _, test := range []struct {

@@ -18,6 +18,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -137,9 +138,7 @@ func TestConcurrentCallsCopyAToolchainOutOfTheModuleCache(t *testing.T) {
 
 // build compiles testdata/program with the overlay, and returns a function that runs it.
 func build(t *testing.T, flags ...string) func(scenario, seed string, env ...string) (string, error) {
-	if testing.Short() {
-		t.Skip("-short: this test compiles the standard library with the patches")
-	}
+	short.Skip(t, "compiles the standard library with the patches")
 	supportedGo(t)
 	dir := t.TempDir()
 	toolchain, err := Prepare(t.Context(), dir)
@@ -193,8 +192,10 @@ func TestASeedDeterminesTheRun(t *testing.T) {
 }
 
 func TestTheBatonHidesNoRace(t *testing.T) {
-	if cgo, _ := exec.Command("go", "env", "CGO_ENABLED").Output(); string(cgo) != "1\n" {
-		t.Skip("the race detector needs cgo")
+	short.Skip(t, "compiles the standard library with the patches")
+	t.Setenv("CGO_ENABLED", "1")
+	if out, err := exec.Command("go", "build", "-race", "runtime/race").CombinedOutput(); err != nil {
+		t.Skipf("the race detector needs a C compiler: %s", out)
 	}
 	run := build(t, "-race")
 	output, err := run("race", "1")
