@@ -17,7 +17,7 @@ import (
 func TestFilesOfEarlierReleasesOpen(t *testing.T) {
 	t.Parallel()
 	short.Skip(t, "needs earlier releases")
-	for _, commit := range []string{firstRelease, secondRelease, thirdRelease} {
+	for _, commit := range []string{firstRelease, secondRelease, thirdRelease, fourthRelease} {
 		t.Run(commit[:7], func(t *testing.T) {
 			t.Parallel()
 			old, m := buildRelease(t, commit), newMixed(t)

@@ -32,7 +32,7 @@ const (
 )
 
 // releases are the commits whose exported names must keep working.
-var releases = []string{"dab7e6b", "c84084d", "b95e3ba5"}
+var releases = []string{"dab7e6b", "c84084d", "b95e3ba5", "1d7094a3"}
 
 // api is the importable packages of one version of the module, by import path.
 type api map[string]*types.Package

@@ -14,11 +14,17 @@ import (
 // directory proves that it is the right one, so it neither updates nor removes them.
 const thirdRelease = "b95e3ba550acfc5f0255fcb8275b8f13478672f4"
 
-// A cluster of the third release is upgraded node by node, taken back, and upgraded again under
-// load. Whatever that release does to a directory in between, the directory must not look wrong.
-func TestUpgradeFromTheThirdReleaseUnderLoad(t *testing.T) {
+// fourthRelease has those files, and the same version of the state.
+const fourthRelease = "1d7094a3a43f9a3bcc01af3a5431f26520ce237c"
+
+func TestUpgradeFromTheThirdReleaseUnderLoad(t *testing.T)  { testUpgradeAndRollback(t, thirdRelease) }
+func TestUpgradeFromTheFourthReleaseUnderLoad(t *testing.T) { testUpgradeAndRollback(t, fourthRelease) }
+
+// A cluster of a release is upgraded node by node, taken back, and upgraded again under load.
+// Whatever that release does to a directory in between, the directory must not look wrong.
+func testUpgradeAndRollback(t *testing.T, commit string) {
 	t.Parallel()
-	old := buildRelease(t, thirdRelease)
+	old := buildRelease(t, commit)
 	m := newMixed(t)
 	m.env = []string{"LOCKSTEP_RAFT_SNAPSHOT_ENTRIES=50", "LOCKSTEP_RAFT_TAIL_ENTRIES=5",
 		"LOCKSTEP_STORAGE_SEGMENT_BYTES=1MiB"}
@@ -55,10 +61,14 @@ func TestUpgradeFromTheThirdReleaseUnderLoad(t *testing.T) {
 			require.NotRegexp(t, `ERROR|can't be used`, m.log(id), "node %d", id)
 		}
 	}
-	// loseState leaves only those files of a node that the third release does not know.
+	// loseState leaves only those files of a node that the old release does not know.
 	loseState := func(id int) {
 		t.Helper()
 		m.stop(id)
+		if commit != thirdRelease {
+			require.NoError(t, os.RemoveAll(dir(id)))
+			return
+		}
 		for _, name := range []string{"IDENTITY", "log", "snapshots"} {
 			require.NoError(t, os.RemoveAll(filepath.Join(dir(id), name)))
 		}
@@ -76,13 +86,15 @@ func TestUpgradeFromTheThirdReleaseUnderLoad(t *testing.T) {
 		_, err := os.Stat(segments[len(segments)-1])
 		return os.IsNotExist(err)
 	})
-	// It also replaces a node, whose successor gets the files of its predecessor.
+	// It also replaces a node. In the third release, the successor keeps its predecessor's files.
 	m.stop(3)
 	require.NoError(t, os.Truncate(filepath.Join(dir(3), "IDENTITY"), 40))
 	m.run(3, old, "LOCKSTEP_AUTO_REPLACE=true")
 	mustRun(t, old, "member", "replace", "3", "--endpoint", m.grpc(1))
-	for _, name := range []string{"replaced/1/IDENTITY", "LOG-END", "PEERS"} {
-		require.FileExists(t, filepath.Join(dir(3), name))
+	require.FileExists(t, filepath.Join(dir(3), "replaced/1/IDENTITY"))
+	if commit == thirdRelease {
+		require.FileExists(t, filepath.Join(dir(3), "LOG-END"))
+		require.FileExists(t, filepath.Join(dir(3), "PEERS"))
 	}
 
 	restartAll("again", binary)
