@@ -24,9 +24,11 @@ PROTOS    := kv/kvpb bench/driver/kvstorepb cluster/internal/lockpb
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
 # Everything is built as the released binary is, so that each package is compiled only once. With cgo
-# a node could not set the timer slack of its threads, and would use more CPU time.
+# a node could not set the timer slack of its threads, and would use more CPU time. To get debug
+# information, run: GOFLAGS=-gcflags=all= make build
+RELEASE_FLAGS      := -trimpath -gcflags=all=-dwarf=false
 export CGO_ENABLED := 0
-export GOFLAGS     := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath
+export GOFLAGS     := $(RELEASE_FLAGS) $(filter-out $(RELEASE_FLAGS),$(shell $(GO) env GOFLAGS))
 export GO
 
 .DEFAULT_GOAL := help
@@ -87,6 +89,10 @@ chaos: build ## run real nodes under faults, and check what their clients saw (2
 check: build ## check the last histories of sim, sim-nodes and chaos, and known violations
 	@$(GO) run ./internal/devtools/check
 
+# The prerequisites are compiled as the tests are; see scripts/test.sh.
+test test-all: GOFLAGS += '-toolexec=env GOGC=off GOMEMLIMIT=768MiB GOMAXPROCS=1'
+
+# `GOFLAGS=-count=1 make test` ignores Go's test cache.
 test: build gotestsum ## test every package, and the binary as a cluster (3 min)
 	@scripts/test.sh short
 
@@ -280,11 +286,11 @@ cross: tools ## type-check the code for every supported platform
 no-replace: ## verify that go.mod replaces no module, so that `go install` works
 	@if grep -nE '^[[:space:]]*replace|^replace' go.mod; then echo "go.mod must not replace modules"; exit 1; fi
 
-api-compat: ## verify that the exported Go API has no incompatible change
-	cd tools && $(GO) test -count=1 -v ./apicompat
+api-compat: gotestsum ## verify that the exported Go API has no incompatible change
+	scripts/test.sh in tools ./...
 
-deploy-check: ## check the manifests, Helm chart, Compose file, dashboard, alerts and release
-	cd deploy/validate && $(GO) test -vet=off -timeout 30m ./... # vet would look through all of Kubernetes, too
+deploy-check: gotestsum ## check the manifests, Helm chart, Compose file, dashboard, alerts and release
+	scripts/test.sh in deploy/validate -timeout 30m ./...
 	$(GO) test ./deploy/... ./cmd/lockstep/internal/config
 	@if command -v promtool >/dev/null; then promtool check config deploy/prometheus/prometheus.yml && promtool test rules deploy/prometheus/rules_test.yml; \
 	else echo "the tests of the alerts are skipped: promtool is not installed; install Debian's package prometheus"; fi

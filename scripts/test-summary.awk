@@ -1,5 +1,16 @@
 # Summarizes the events of `go test -json`: the reasons for skipped tests, the failed tests, and the
-# counts. It fails if the variable status is not 0, or if no test has passed.
+# counts. It fails if the variable status or races is not 0, or if no test has passed. If the
+# variable list names a file like .ci/allowed-skips, it also fails for a skip that is not in it.
+
+BEGIN {
+	while (list != "" && (getline line <list) > 0)
+		if (line !~ /^#/ && match(line, /: ./)) allowed[substr(line, 1, RSTART - 1)] = substr(line, RSTART + 2)
+}
+
+function may_skip(test, reason) {
+	if (list == "" || index(reason, "left to make test-all: ") == 1) return 1
+	return test in allowed && index(reason, allowed[test]) == 1
+}
 
 # field returns a string of the event, still escaped.
 function field(name) {
@@ -13,6 +24,7 @@ function fail(what) { failed++; explained[package]++; failures = failures "\n  "
 
 # A package can fail without a failed test: it hangs, panics, or does not build.
 !/"Test":"/ {
+	if (list != "" && /\[no tests to run\]/) fail(package " has no test that -run selects")
 	if (!/"Action":"fail"/) next
 	for (test in running) if (running[test] == package) fail(test " never ended")
 	if (!explained[package]) fail(package " did not build, or failed outside of its tests")
@@ -28,16 +40,18 @@ function fail(what) { failed++; explained[package]++; failures = failures "\n  "
 	gsub(/\\"/, "\"", line)
 	# The last thing that a skipped test logs is its reason.
 	if (sub(/^ +[^ ]+\.go:[0-9]+: /, "", line)) logged[test] = line
-	# rapid, the simulator and package seeds say how to repeat a failure. Of a data race, keep the
-	# first lines, which name one access.
-	if (line ~ /WARNING: DATA RACE/ && !(test in race)) race[test] = 4
-	if (test in race && race[test]-- > 0 || line ~ /-rapid\.seed=|replay: / && hints[test]++ < 3) rerun[test] = rerun[test] "\n    " line
+	# rapid, the simulator and package seeds say how to repeat a failure.
+	if (line ~ /-rapid\.seed=|replay: / && hints[test]++ < 3) rerun[test] = rerun[test] "\n    " line
 }
 /"Action":"pass"/ { passed++ }
 /"Action":"fail"/ { fail(test rerun[test]) }
 /"Action":"skip"/ {
-	skipped++
 	reason = logged[test] == "" ? "it gives no reason" : logged[test]
+	if (!may_skip(test, reason)) {
+		fail(test " was skipped: " reason "\n    provide what it needs, or add it to " list)
+		next
+	}
+	skipped++
 	if (!count[reason]++) example[reason] = test
 }
 
@@ -47,6 +61,7 @@ END {
 	for (reason in count)
 		print "  " reason " (" example[reason] (count[reason] > 1 ? " and " count[reason] - 1 " more" : "") ")" | "sort"
 	close("sort")
+	if (races) fail("the race detector found data races; its reports are above")
 	if (!failed && (status || !passed)) fail(status ? "go test failed outside of the packages" : "no test ran")
 	if (failed) print "\nFailed:" failures
 	printf "\n%d passed, %d failed, %d skipped\n", passed, failed, skipped

@@ -1,74 +1,111 @@
 #!/bin/sh
-# Runs the Go tests for make, which has built bin/lockstep and gotestsum:
+# Runs the Go tests for make and CI, which have built bin/lockstep and gotestsum:
 #
-#   scripts/test.sh short        make test
-#   scripts/test.sh all          make test-all
-#   scripts/test.sh plain ARGS   go test ARGS
-#   scripts/test.sh race ARGS    go test -race ARGS
+#   scripts/test.sh short         make test
+#   scripts/test.sh all           make test-all, which is the next two
+#   scripts/test.sh all-plain     its part without the race detector
+#   scripts/test.sh all-race      its part with the race detector
+#   scripts/test.sh plain ARGS    go test ARGS
+#   scripts/test.sh race ARGS     go test -race ARGS
+#   scripts/test.sh in DIR ARGS   go test ARGS, in the module in DIR
 #
 # gotestsum prints the progress and the failures. The last line is "N passed, N failed, N skipped".
+# If ALLOWED_SKIPS names a file, a skipped test fails the run unless that file lists it.
 set -u
 cd "$(dirname "$0")/.." || exit 1
-go=${GO:-go}
+root=$PWD go=${GO:-go}
 
 # The packages that wait longest start first, so that the others use the CPUs meanwhile.
-first="./internal/e2e ./cluster/host ./cmd/lockstep ./chaos/run ./cluster/server"
+first="./internal/e2e ./cluster/host ./cmd/lockstep ./chaos/run ./cluster/server ./sim"
 # These packages and tests run without the race detector, which makes them five to ten times slower.
 # They compute in one goroutine, run whole binaries, or count allocations.
 unraced='^\./(cluster|cluster/replica|cmd/lockstep|internal/(e2e|lint)|sim|sim/(fleet|internal/.*|likelihood|plan|shrink|timeline|trace))$'
 unraced_tests='^Test(ComparisonTable|Porcupine.*Logs|(Tiers|Locks)AgreeWithPorcupine|LongHistoryTakesLinear.*|SearchAgreesWithExhaustiveSearch|APutAllocatesLittle.*)$'
 with_unraced_tests="./linearizability ./linearizability/search ./cluster/server"
-# make test, too, runs these with the race detector. They are concurrent, and compile quickly.
-raced="./linearizability ./chaos/proxy"
+
+# Go's test cache sees the test binary, and the files and variables that it reads, but no other
+# program. So a package is not cached if it or its tests import one of these.
+runs_programs=' (os/exec|[^ ]*/(testscript|testutil/binary|sim/bugs)) '
+# These packages are cached nevertheless. With -short they run only their own test binary, POSIX
+# tools, and the go command on sources that the cache sees.
+self_contained='^[.]/(cluster/(client|server)|cmd/lockstep|linearizability(/readers)?|sim(/fleet|/shrink)?) '
 
 cpus=$(getconf _NPROCESSORS_ONLN)
 
-# Results are not cached, since Go does not know that a test depends on the binary. `make lint` runs
-# vet. The compiler and the linker yield to the tests, whose clusters have timeouts, and save a
-# sixth of their time by collecting garbage late.
+# `make lint` runs vet. The compiler and the linker yield to the tests, whose clusters have timeouts.
+# With one thread and late garbage collection they save a sixth of their CPU time.
 run() {
-	$go test -json -count=1 -vet=off -toolexec "nice env GOGC=off GOMEMLIMIT=768MiB GOMAXPROCS=1" "$@" || status=1
+	$go test -json -vet=off -toolexec "nice env GOGC=off GOMEMLIMIT=768MiB GOMAXPROCS=1" "$@" || status=1
 }
 
 # Most tests wait for timers or processes, so more run at once than there are CPUs.
-plain() { run -p $((cpus + 4)) -parallel 8 "$@"; }
+cached() { run -p $((cpus + 4)) -parallel 8 "$@"; }
 
-# The simulator of whole nodes is a module of its own.
-in_sim_nodes() { cd sim/nodes && plain "$@" && cd ../.. || exit 1; }
+plain() { cached -count=1 "$@"; }
+
+in_module() {
+	cd "$1" || exit 1
+	shift
+	plain "$@"
+	cd "$root" || exit 1
+}
 
 # The race detector needs cgo on Linux, but the binaries that tests build must not have it. With
-# it the tests compute most of the time, and more of them at once would starve each other.
+# it the tests compute most of the time, and more of them at once would starve each other. Its
+# reports go to files, so that a race also counts in a child process whose exit code is not checked.
 race() {
 	if ! why=$(CGO_ENABLED=1 $go build -race runtime/race 2>&1); then
-		echo "The race detector is off; install a C compiler to enable it. $why" >>"$work/notes"
-		[ "$mode" = short ] || plain "$@"
+		echo "The race detector is off; install a C compiler to enable it. $why" >"$work/notes"
+		if [ -n "${ALLOWED_SKIPS:-}" ]; then exit 1; fi
+		plain "$@"
 		return
 	fi
 	CGO_ENABLED=1
-	run -p $((cpus + 1)) -parallel 3 -race -exec "env CGO_ENABLED=0" "$@"
+	run -count=1 -p $((cpus + 1)) -parallel 3 -race \
+		-exec "env CGO_ENABLED=0 'GORACE=atexit_sleep_ms=0 log_path=\"$work/race\"'" "$@"
 	CGO_ENABLED=0
+}
+
+# packages TEMPLATE prints a line for each package of the main module: its directory and TEMPLATE.
+packages() { $go list -f ".{{slice .ImportPath (len .Module.Path)}}$1" $first ./...; }
+
+short() {
+	imports=$(packages ' {{join .Imports " "}} {{join .TestImports " "}} {{join .XTestImports " "}} ') || exit 1
+	uncached=$(echo "$imports" | grep -E "$runs_programs" | grep -vE "$self_contained" | cut -d ' ' -f 1)
+	others=$(echo "$imports" | cut -d ' ' -f 1 | grep -vxF "$uncached")
+	# Package seeds reads FRESH_SEEDS before the cache begins to record.
+	cached ${FRESH_SEEDS:+-count=1} -short $others
+	plain -short $uncached
+	in_module sim/nodes -short ./...
+}
+
+all_plain() {
+	all=$(packages '') || exit 1
+	plain -timeout 15m $(echo "$all" | grep -E "$unraced")
+	plain -timeout 15m -run "$unraced_tests" $with_unraced_tests
+	in_module sim/nodes -timeout 15m ./...
+}
+
+all_race() {
+	all=$(packages '') || exit 1
+	race -timeout 15m -skip "$unraced_tests" $(echo "$all" | grep -vE "$unraced")
+	# These tests start their own binary, so they find races in whole processes.
+	race -short -run 'TestScripts/(access|backup|tls|up)|TestWorkers' ./cmd/lockstep ./sim/fleet
 }
 
 # gotestsum runs this script again, for the events of `go test -json`.
 if [ "${1:-}" = events ]; then
 	work=$2 mode=$3 status=0
 	shift 3
-	export CGO_ENABLED=0 TEST_BINARY="$PWD/bin/lockstep"
+	export CGO_ENABLED=0 TEST_BINARY="$root/bin/lockstep"
 	case $mode in
-	short)
-		plain -short -timeout 5m $first ./...
-		in_sim_nodes -short -timeout 5m ./...
-		race -short -timeout 5m -skip "$unraced_tests" $raced
-		;;
-	all)
-		packages=$($go list -f '.{{slice .ImportPath (len .Module.Path)}}' $first ./...) || exit 1
-		plain -timeout 15m $(echo "$packages" | grep -E "$unraced")
-		plain -timeout 15m -run "$unraced_tests" $with_unraced_tests
-		in_sim_nodes -timeout 15m ./...
-		race -timeout 15m -skip "$unraced_tests" $(echo "$packages" | grep -vE "$unraced")
-		;;
+	short) short ;;
+	all) all_plain; all_race ;;
+	all-plain) all_plain ;;
+	all-race) all_race ;;
 	plain | race) $mode "$@" ;;
-	*) echo "usage: scripts/test.sh short | all | plain ARGS | race ARGS" >&2 && exit 64 ;;
+	in) in_module "$@" ;;
+	*) echo "usage: scripts/test.sh short | all | all-plain | all-race | plain ARGS | race ARGS | in DIR ARGS" >&2 && exit 64 ;;
 	esac
 	exit $status
 fi
@@ -76,8 +113,12 @@ fi
 work=$(mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT
 : >"$work/notes"
-bin/tools/gotestsum --format-hide-empty-pkg --hide-summary skipped --jsonfile bin/test.json \
+: >"$work/events"
+bin/tools/gotestsum --format-hide-empty-pkg --hide-summary skipped --jsonfile "$work/events" \
 	--raw-command -- scripts/test.sh events "$work" "${@:-}"
 status=$?
+cp "$work/events" bin/test.json
+find "$work" -name 'race.*' -exec cat {} + >>"$work/notes"
 cat "$work/notes"
-awk -v status=$status -f scripts/test-summary.awk bin/test.json
+races=$(grep -c 'WARNING: DATA RACE' "$work/notes")
+awk -v status=$status -v races="$races" -v list="${ALLOWED_SKIPS:-}" -f scripts/test-summary.awk "$work/events"

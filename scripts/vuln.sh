@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs govulncheck, whose path is the argument. It fails if the code reaches a known vulnerability.
-# It does not fail if the vulnerability database is unreachable.
+# An unreachable vulnerability database fails it only in the workflow, which always has a network.
 set -u
 out=$("$1" ./... 2>&1)
 code=$?
@@ -13,7 +13,7 @@ case "$code" in
 	exit 1
 	;;
 *)
-	if printf '%s' "$out" | grep -qE 'vuln\.go\.dev|dial tcp|no such host|connection refused|i/o timeout|fetching vulnerabilities'; then
+	if [ -z "${GITHUB_ACTIONS:-}" ] && printf '%s' "$out" | grep -qE 'vuln\.go\.dev|dial tcp|no such host|connection refused|i/o timeout|fetching vulnerabilities'; then
 		echo "govulncheck: not checked, the vulnerability database is out of reach: $(printf '%s' "$out" | tr '\n' ' ' | cut -c 1-200)"
 		exit 0
 	fi

@@ -16,6 +16,8 @@ import (
 
 // buildHasher builds, for an architecture, the program that prints trace hashes.
 func buildHasher(t *testing.T, arch string) string {
+	_, err := os.ReadDir("testdata/hashes") // so that Go's test cache notices a change there
+	require.NoError(t, err)
 	binary := filepath.Join(t.TempDir(), "hashes")
 	build := exec.Command("go", "build", "-o", binary, "./testdata/hashes")
 	build.Env = append(os.Environ(), "GOARCH="+arch, "CGO_ENABLED=0")

@@ -245,6 +245,7 @@ func TestTheStepsOfThePage(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it runs real nodes for some minutes; leave -short out")
 	}
+	t.Parallel()
 	o := &operator{kube: newKube(t)}
 	require.NoError(t, o.helm("image.tag=v0.1.0"))
 	o.eventually("the cluster serves", o.settled)

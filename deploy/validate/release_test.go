@@ -35,6 +35,7 @@ type release struct {
 // TestRelease installs each file of a release outside of the checkout, and uses it. To save time it
 // builds only this machine's platform.
 func TestRelease(t *testing.T) {
+	t.Parallel()
 	r := release{dir: *releaseDir}
 	image := "lockstep"
 	if hasDocker() {

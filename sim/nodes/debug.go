@@ -13,7 +13,7 @@ import (
 // through, but a seed belongs to one build, and so it may give another run.
 var debugVariants = []variant{
 	{"-debug", []string{"-trimpath=false", "-gcflags=all=-N -l"}},
-	{"-symbols", []string{"-trimpath=false"}},
+	{"-symbols", []string{"-trimpath=false", "-gcflags=all="}}, // make omits debug information
 }
 
 // debugSeed builds a binary that gives the same run as p and that a debugger can read. It starts

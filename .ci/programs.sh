@@ -1,0 +1,46 @@
+# shellcheck shell=bash
+# Provides the programs that the stages of .ci/run need. A missing program fails the stage.
+
+# need COMMAND[:PACKAGE]... installs the Debian packages of the commands that are missing.
+need() {
+	local entry missing=()
+	for entry; do
+		command -v "${entry%:*}" >/dev/null || missing+=("${entry#*:}")
+	done
+	if [ "${#missing[@]}" -eq 0 ]; then return; fi
+	if [ "$(id -u)" -ne 0 ] || ! command -v apt-get >/dev/null; then
+		echo "ci: install ${missing[*]}, or run this stage as root on Debian" >&2
+		return 1
+	fi
+	echo "ci: installing ${missing[*]}"
+	apt-get update -qq
+	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+}
+
+# Debian has no grpcurl. Building it takes minutes, so conda-forge's package is preferred.
+need_grpcurl() {
+	local prefix=$PWD/bin/grpcurl
+	PATH=$PATH:$prefix/bin
+	if command -v grpcurl >/dev/null; then return; fi
+	echo "ci: installing grpcurl"
+	if command -v micromamba >/dev/null && micromamba create -q -y -p "$prefix" -c conda-forge grpcurl; then
+		return
+	fi
+	GOBIN=$prefix/bin go install github.com/fullstorydev/grpcurl/cmd/grpcurl@v1.9.4
+}
+
+# need_docker starts an engine until the end of the stage, unless one responds.
+need_docker() {
+	if docker version >/dev/null 2>&1; then return; fi
+	need dockerd:docker.io
+	dockerd ${DOCKER_HOST:+--host "$DOCKER_HOST"} >bin/ci/dockerd.log 2>&1 &
+	dockerd=$!
+	trap 'kill "$dockerd" 2>/dev/null && wait "$dockerd" || true' EXIT
+	for _ in $(seq 60); do
+		if docker version >/dev/null 2>&1; then return; fi
+		kill -0 "$dockerd" 2>/dev/null || break
+		sleep 1
+	done
+	echo "ci: no Docker engine responds, so the tests that need one will skip themselves:"
+	tail -n 3 bin/ci/dockerd.log
+}

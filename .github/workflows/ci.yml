@@ -1,0 +1,106 @@
+# Runs each stage of .ci/run as a job, and `make test` on macOS. The schedule, and a start from the
+# Actions page, run the stage nightly instead.
+name: ci
+
+on:
+  push:
+    branches: ["**"]
+  pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  # The script names the stages, so that a new one can't be forgotten here.
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      stages: ${{ steps.list.outputs.stages }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+
+      - id: list
+        run: |
+          case $GITHUB_EVENT_NAME in
+            push | pull_request) stages=$(.ci/run --list | jq -Rnc '[inputs]') ;;
+            *) stages='["nightly"]' ;;
+          esac
+          echo "stages=$stages" >>"$GITHUB_OUTPUT"
+
+  stage:
+    name: ${{ matrix.stage }}
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: ${{ fromJSON(needs.list.outputs.stages) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ matrix.stage == 'nightly' && 180 || 45 }}
+    # The stages install Debian's packages, mount file systems, and create namespaces.
+    container:
+      image: golang:1.26-bookworm
+      options: --privileged --init
+      volumes: [/var/lib/docker]
+    env:
+      GOCACHE: /go/cache
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # tests build earlier releases
+          persist-credentials: false
+
+      - uses: actions/cache@v4
+        with:
+          path: |
+            /go/cache
+            /go/pkg/mod
+          key: ${{ matrix.stage }}-${{ hashFiles('**/go.sum') }}
+
+      - name: Run the stage
+        env:
+          STAGE: ${{ matrix.stage }}
+          # The runner's engine would not see this container's files, so the stage starts its own.
+          DOCKER_HOST: unix:///run/ci-docker.sock
+        run: |
+          chown -R root: . # git refuses a clone of another user
+          .ci/run "$STAGE"
+
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.stage }}
+          path: |
+            bin/ci
+            bin/test.json
+            reports
+
+  macos:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    runs-on: macos-15
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+
+      - uses: actions/setup-go@v6
+        with:
+          go-version: 1.26.x
+
+      - run: make test
+        env:
+          GOFLAGS: -count=1
