@@ -23,6 +23,8 @@ TOOLS     := $(CURDIR)/bin/tools
 PROTOS    := kv/kvpb bench/driver/kvstorepb cluster/internal/lockpb
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
+IN_SIM_NODES := cd sim/nodes && GOWORK="$$PWD/shared-cache.work"
+
 # Everything is built as the released binary is, so that each package is compiled only once. With cgo
 # a node could not set the timer slack of its threads, and would use more CPU time. To get debug
 # information, run: GOFLAGS=-gcflags=all= make build
@@ -79,7 +81,7 @@ sim: build ## run simulated clusters under faults (1 min)
 # ARGS="--seed 17 --debug". ARGS=--help lists the flags.
 sim-nodes: ## run complete nodes and real clients from a seed (1 min; 3 min the first time)
 	@if [ ! -x bin/sim-nodes/sim-nodes ]; then echo "building the command: up to a minute the first time" >&2; fi
-	@cd sim/nodes && $(GO) build -buildvcs=false -o ../../bin/sim-nodes/sim-nodes .
+	@$(IN_SIM_NODES) $(GO) build -buildvcs=false -o ../../bin/sim-nodes/sim-nodes .
 	@bin/sim-nodes/sim-nodes $(ARGS)
 
 # ARGS="--nodes 5 --for 10m --faults kill,pause"
@@ -252,10 +254,10 @@ lint: tools vuln ## run gofmt, go vet, staticcheck and govulncheck
 	cd bench/peers && $(GO) vet ./...
 	cd internal/compat/kube/etcdshim && $(GO) vet ./...
 	cd internal/compat/etcd && $(GO) vet . ./suite
-	cd sim/nodes && $(GO) vet ./...
+	$(IN_SIM_NODES) $(GO) vet ./...
 	cd sim/nodes/etcd && $(GO) vet ./...
 	$(TOOLS)/staticcheck -tags compat ./...
-	cd sim/nodes && $(TOOLS)/staticcheck ./...
+	$(IN_SIM_NODES) $(TOOLS)/staticcheck ./...
 
 vuln: tools ## look for known vulnerabilities in the dependencies; needs the network
 	@scripts/vuln.sh $(TOOLS)/govulncheck

@@ -1,6 +1,7 @@
 # Summarizes the events of `go test -json`: the reasons for skipped tests, the failed tests, and the
 # counts. It fails if the variable status or races is not 0, or if no test has passed. If the
 # variable list names a file like .ci/allowed-skips, it also fails for a skip that is not in it.
+# The variable mode is the first argument of test.sh.
 
 BEGIN {
 	while (list != "" && (getline line <list) > 0)
@@ -8,7 +9,8 @@ BEGIN {
 }
 
 function may_skip(test, reason) {
-	if (list == "" || index(reason, "left to make test-all: ") == 1) return 1
+	if (list == "") return 1
+	if (mode == "short" && index(reason, "left to make test-all: ") == 1) return 1
 	return test in allowed && index(reason, allowed[test]) == 1
 }
 

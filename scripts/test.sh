@@ -13,15 +13,23 @@
 # If ALLOWED_SKIPS names a file, a skipped test fails the run unless that file lists it.
 set -u
 cd "$(dirname "$0")/.." || exit 1
-root=$PWD go=${GO:-go}
+go=${GO:-go}
 
-# The packages that wait longest start first, so that the others use the CPUs meanwhile.
-first="./internal/e2e ./cluster/host ./cmd/lockstep ./chaos/run ./cluster/server ./sim"
+# any_of prints a regular expression that matches any of its arguments.
+any_of() (IFS='|' && echo "($*)")
+
+# The packages that take longest start first, so that the others use the CPUs meanwhile.
+first="./internal/e2e ./cluster/host ./cmd/lockstep ./chaos/run ./cluster/server ./sim ./kv"
 # These packages and tests run without the race detector, which makes them five to ten times slower.
-# They compute in one goroutine, run whole binaries, or count allocations.
-unraced='^\./(cluster|cluster/replica|cmd/lockstep|internal/(e2e|lint)|sim|sim/(fleet|internal/.*|likelihood|plan|shrink|timeline|trace))$'
-unraced_tests='^Test(ComparisonTable|Porcupine.*Logs|(Tiers|Locks)AgreeWithPorcupine|LongHistoryTakesLinear.*|SearchAgreesWithExhaustiveSearch|APutAllocatesLittle.*)$'
-with_unraced_tests="./linearizability ./linearizability/search ./cluster/server"
+# They compute in one goroutine, run whole binaries, count allocations, or don't work with cgo.
+unraced=$(any_of 'bench/(report|statistics)' 'chaos/(canary|report)' 'cluster(/client/policy|/replica)?' \
+	'cmd/lockstep(/internal/etcddb)?' 'internal/(e2e|lint)' \
+	'linearizability/(explain|history|internal/generate|model|readers|report|versions|witness|zones)' \
+	sim 'sim/(bugs|fleet|internal/.*|likelihood|plan|shrink|simtest/tutorial|timeline|trace)')
+unraced_tests=Test$(any_of APutAllocatesLittleMoreThanGRPCDoes ChangesAgainstThePlainList ComparisonTable \
+	CostlyRequestsAllocateLittle CrashAtEveryCall EveryThreadGetsTheTimerSlack \
+	LongHistoryTakesLinearTimeAndMemory '(Locks|Tiers)AgreeWithPorcupine' OrderAtSize PlansOfTheSimulator \
+	'Porcupine(Jepsen|KeyValue)Logs' SalvageAgreesWithRecovery SearchAgreesWithExhaustiveSearch)
 
 # Go's test cache sees the test binary, and the files and variables that it reads, but no other
 # program. So a package is not cached if it or its tests import one of these.
@@ -30,6 +38,7 @@ runs_programs=' (os/exec|[^ ]*/(testscript|testutil/binary|sim/bugs)) '
 # tools, and the go command on sources that the cache sees.
 self_contained='^[.]/(cluster/(client|server)|cmd/lockstep|linearizability(/readers)?|sim(/fleet|/shrink)?) '
 
+full="-short=false -timeout 30m"
 cpus=$(getconf _NPROCESSORS_ONLN)
 
 # `make lint` runs vet. The compiler and the linker yield to the tests, whose clusters have timeouts.
@@ -43,11 +52,9 @@ cached() { run -p $((cpus + 4)) -parallel 8 "$@"; }
 
 plain() { cached -count=1 "$@"; }
 
-in_module() {
-	cd "$1" || exit 1
-	shift
-	plain "$@"
-	cd "$root" || exit 1
+# The simulator of complete nodes is a module of its own.
+in_sim_nodes() {
+	(cd sim/nodes && export GOWORK="$PWD/shared-cache.work" && plain "$@" && exit $status) || status=1
 }
 
 # The race detector needs cgo on Linux, but the binaries that tests build must not have it. With
@@ -76,19 +83,22 @@ short() {
 	# Package seeds reads FRESH_SEEDS before the cache begins to record.
 	cached ${FRESH_SEEDS:+-count=1} -short $others
 	plain -short $uncached
-	in_module sim/nodes -short ./...
+	in_sim_nodes -short ./...
 }
 
 all_plain() {
 	all=$(packages '') || exit 1
-	plain -timeout 15m $(echo "$all" | grep -E "$unraced")
-	plain -timeout 15m -run "$unraced_tests" $with_unraced_tests
-	in_module sim/nodes -timeout 15m ./...
+	plain $full $(echo "$all" | grep -xE "./$unraced")
+	# The packages of those tests are searched for, so that each test that all_race skips runs here.
+	plain $full -run "^$unraced_tests\$" $(for dir in $all; do
+		if grep -qsE "^func $unraced_tests\(" "$dir"/*_test.go; then echo "$dir"; fi
+	done)
+	in_sim_nodes $full ./...
 }
 
 all_race() {
 	all=$(packages '') || exit 1
-	race -timeout 15m -skip "$unraced_tests" $(echo "$all" | grep -vE "$unraced")
+	race $full -skip "^$unraced_tests\$" $(echo "$all" | grep -vxE "./$unraced")
 	# These tests start their own binary, so they find races in whole processes.
 	race -short -run 'TestScripts/(access|backup|tls|up)|TestWorkers' ./cmd/lockstep ./sim/fleet
 }
@@ -97,14 +107,14 @@ all_race() {
 if [ "${1:-}" = events ]; then
 	work=$2 mode=$3 status=0
 	shift 3
-	export CGO_ENABLED=0 TEST_BINARY="$root/bin/lockstep"
+	export CGO_ENABLED=0 TEST_BINARY="$PWD/bin/lockstep"
 	case $mode in
 	short) short ;;
 	all) all_plain; all_race ;;
 	all-plain) all_plain ;;
 	all-race) all_race ;;
 	plain | race) $mode "$@" ;;
-	in) in_module "$@" ;;
+	in) cd "$1" && shift && plain "$@" || exit 1 ;;
 	*) echo "usage: scripts/test.sh short | all | all-plain | all-race | plain ARGS | race ARGS | in DIR ARGS" >&2 && exit 64 ;;
 	esac
 	exit $status
@@ -121,4 +131,5 @@ cp "$work/events" bin/test.json
 find "$work" -name 'race.*' -exec cat {} + >>"$work/notes"
 cat "$work/notes"
 races=$(grep -c 'WARNING: DATA RACE' "$work/notes")
-awk -v status=$status -v races="$races" -v list="${ALLOWED_SKIPS:-}" -f scripts/test-summary.awk "$work/events"
+awk -v status=$status -v races="$races" -v mode="${1:-}" -v list="${ALLOWED_SKIPS:-}" \
+	-f scripts/test-summary.awk "$work/events"

@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 )
 
@@ -318,7 +319,7 @@ func TestUpForPeople(t *testing.T) {
 	require.Equal(t, 1, strings.Count(text, "kill -9 "))
 	require.Len(t, tryLines(text), 4)
 	// Without curl, the line that writes the key is skipped.
-	if _, err := exec.LookPath("curl"); err != nil || testing.Short() {
+	if _, err := exec.LookPath("curl"); err != nil || short.Pick(true, false) {
 		mustRun(t, binary, "kv", "put", "greeting", "hello", "--endpoint", process.Loopback(ports.GRPC))
 	}
 	for _, line := range tryLines(text) {

@@ -31,11 +31,6 @@ var steady = []string{"LOCKSTEP_RAFT_ELECTION_TICKS=40"}
 var binary string
 
 func TestMain(m *testing.M) {
-	// Whatever the tests and the walkthroughs build has the flags of `make build`, so the build
-	// cache serves it, in any directory. Linking is faster without debug information.
-	flags, _ := exec.Command("go", "env", "GOFLAGS").Output() // without go, a build fails later
-	os.Setenv("GOFLAGS", strings.TrimSpace(string(flags))+" -trimpath -buildvcs=false -vet=off -ldflags=-w")
-	os.Setenv("CGO_ENABLED", "0")
 	// A node preallocates two segments, which would take gigabytes for the nodes of all tests.
 	os.Setenv("LOCKSTEP_STORAGE_SEGMENT_BYTES", "8MiB")
 	dir, err := os.MkdirTemp("", "lockstep-e2e")
@@ -47,6 +42,12 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		panic(err)
 	}
+	// Whatever the tests and the walkthroughs build has the flags of `make build`, so the build
+	// cache serves it, in any directory. Linking is faster without debug information.
+	flags, _ := exec.Command("go", "env", "GOFLAGS").Output() // without go, a build fails later
+	os.Setenv("GOFLAGS", strings.TrimSpace(string(flags))+" -trimpath -gcflags=all=-dwarf=false"+
+		" -buildvcs=false -vet=off -ldflags=-w")
+	os.Setenv("CGO_ENABLED", "0")
 	m.Run()
 }
 

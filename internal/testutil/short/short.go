@@ -1,18 +1,35 @@
-// Package short divides the tests between `make test`, which passes -short to `go test`, and `make
-// test-all`, which does not.
+// Package short divides the tests between `make test` and `make test-all`.
+//
+// A run is short with -short. It is also short by default, since the full tests of a package may
+// not fit into Go's default timeout. It is full with -short=false, or if -run or -bench selects
+// what to run.
 package short
 
-import "testing"
+import (
+	"flag"
+	"testing"
+)
 
 // SkipPrefix begins the message of each test that Skip has skipped.
 const SkipPrefix = "left to make test-all: "
+
+func isShort() bool {
+	byDefault := true
+	flag.Visit(func(f *flag.Flag) {
+		switch f.Name {
+		case "test.short", "test.run", "test.bench":
+			byDefault = false
+		}
+	})
+	return testing.Short() || byDefault
+}
 
 // Skip leaves a test to `make test-all`. That is only for a test that needs another release,
 // mutants, another architecture, a browser, a container or another outside program, and for
 // walkthroughs. The reason says which, as in "needs Chromium". A test that is only long uses Pick.
 func Skip(t testing.TB, reason string) {
 	t.Helper()
-	if testing.Short() {
+	if isShort() {
 		t.Skip(SkipPrefix + reason)
 	}
 }
@@ -20,7 +37,7 @@ func Skip(t testing.TB, reason string) {
 // Pick returns the size of a test, such as its number of seeds: brief in `make test`, and full in
 // `make test-all`. It must not be called before the flags are parsed.
 func Pick[T any](brief, full T) T {
-	if testing.Short() {
+	if isShort() {
 		return brief
 	}
 	return full

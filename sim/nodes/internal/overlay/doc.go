@@ -45,7 +45,7 @@
 //     for new uses of cheaprand, nanotime, Hasher, Gosched, runqput and the field bubble. Verify
 //     that each new waitReason on which a program can block is in isIdleInSynctest, and that maps
 //     hash every key with a pointer through SimHash.
-//  4. Run the tests without -short. They build testdata/program and compare its runs.
+//  4. Run the tests with -short=false. They build testdata/program and compare its runs.
 //  5. Run at least 100 seeds of whole nodes twice, with different values of GOGC. Rare sources show
 //     only there. If two runs differ, compare their output with simrt.Options.Trace: the goroutine
 //     before the first differing line did something that the seed does not determine. The columns
