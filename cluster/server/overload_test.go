@@ -164,6 +164,19 @@ func TestAPageIsReadOnlyWhenThereIsMemoryForIt(t *testing.T) {
 	assert.Contains(t, g.metricsText(), "lockstep_range_keys_total 16010\n")
 }
 
+func TestAnUnreadPageHoldsQuotaOnlyForItsOwnKeys(t *testing.T) {
+	t.Parallel()
+	g := start(t, func(o *Options) { o.BodyTimeout = time.Hour })
+	for i := range 4000 {
+		g.node.write(fmt.Sprint("k/", i), strings.Repeat("v", 1000))
+	}
+	q := prefixed("k/")
+	q.BytesMax = 100_000
+	g.dialRaw(t, window(0)).request(1, "/lockstep.kv.v1.KV/Range", q)
+	eventually(t, "the page waits for the client", func() bool { return g.Leaving.Usage().Bytes > 0 })
+	require.Less(t, g.Calls.Usage().Bytes, int64(100_000), "all 4,000 keys would take a megabyte")
+}
+
 func TestABodyOfUnknownLengthReservesInSteps(t *testing.T) {
 	own, etcd := startWithEtcd(t, nil)
 	for _, size := range []int{5000, 100_000, 1 << 20} {

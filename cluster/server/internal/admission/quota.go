@@ -74,6 +74,15 @@ func (h *Hold) CoverIfSpare(bytes int64) bool {
 	return bytes <= max(h.covered, SmallBytesMax) || !h.Quota.IsHalfUsed() && h.Cover(bytes)
 }
 
+// ShrinkCover frees what Cover has added beyond bytes, for a response that is smaller than its
+// estimate.
+func (h *Hold) ShrinkCover(bytes int64) {
+	if bytes < h.covered {
+		h.Add(bytes - h.covered)
+		h.covered = bytes
+	}
+}
+
 // Add adds bytes, which may be negative, even beyond the limit.
 func (h *Hold) Add(bytes int64) {
 	h.mu.Lock()

@@ -34,13 +34,15 @@ func (k kvService) Range(ctx context.Context, q *kvpb.RangeRequest) (*kvpb.Range
 	if r.Limit == 0 || r.Limit > service.PageKeysMax {
 		r.Limit = service.PageKeysMax
 	}
-	if f := callOf(ctx).reservePage(r); f != nil {
+	c := callOf(ctx)
+	if f := c.reservePage(r); f != nil {
 		return nil, k.s.failOrContext(ctx, f)
 	}
 	result, f := k.s.ReadRange(&r)
 	if f != nil {
 		return nil, k.s.fail(ctx, f)
 	}
+	c.hold.ShrinkCover(int64(len(result.Items) * service.KeyBytes)) // large values end a page early
 	return k.s.rangeResponse(&result), nil
 }
 
