@@ -91,14 +91,11 @@ chaos: build ## run real nodes under faults, and check what their clients saw (2
 check: build ## check the last histories of sim, sim-nodes and chaos, and known violations
 	@$(GO) run ./internal/devtools/check
 
-# The prerequisites are compiled as the tests are; see scripts/test.sh.
-test test-all: GOFLAGS += '-toolexec=env GOGC=off GOMEMLIMIT=768MiB GOMAXPROCS=1'
-
 # `GOFLAGS=-count=1 make test` ignores Go's test cache.
-test: build gotestsum ## test every package, and the binary as a cluster (3 min)
+test: build gotestsum ## test every package, and a real cluster (10 min the first time, then 1 to 5)
 	@scripts/test.sh short
 
-test-all: build gotestsum ## test at full length, with the race detector, browsers and old releases (15 min)
+test-all: build gotestsum ## test at full length, with the race detector, browsers and old releases (30 min)
 	@scripts/test.sh all
 
 test-quick: test ## the same as test

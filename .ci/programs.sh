@@ -41,6 +41,7 @@ need_docker() {
 		kill -0 "$dockerd" 2>/dev/null || break
 		sleep 1
 	done
-	echo "ci: no Docker engine responds, so the tests that need one will skip themselves:"
-	tail -n 3 bin/ci/dockerd.log
+	echo "ci: no Docker engine responds; start one. The end of bin/ci/dockerd.log:" >&2
+	tail -n 3 bin/ci/dockerd.log >&2
+	return 1
 }

@@ -80,8 +80,9 @@ short() {
 	imports=$(packages ' {{join .Imports " "}} {{join .TestImports " "}} {{join .XTestImports " "}} ') || exit 1
 	uncached=$(echo "$imports" | grep -E "$runs_programs" | grep -vE "$self_contained" | cut -d ' ' -f 1)
 	others=$(echo "$imports" | cut -d ' ' -f 1 | grep -vxF "$uncached")
-	# Package seeds reads FRESH_SEEDS before the cache begins to record.
-	cached ${FRESH_SEEDS:+-count=1} -short $others
+	# These variables are read before the cache begins to record.
+	unseen=$(env | grep -E '^(FRESH_SEEDS|RAPID_[A-Z]*)=')
+	cached ${unseen:+-count=1} -short $others
 	plain -short $uncached
 	in_sim_nodes -short ./...
 }
@@ -115,21 +116,24 @@ if [ "${1:-}" = events ]; then
 	all-race) all_race ;;
 	plain | race) $mode "$@" ;;
 	in) cd "$1" && shift && plain "$@" || exit 1 ;;
-	*) echo "usage: scripts/test.sh short | all | all-plain | all-race | plain ARGS | race ARGS | in DIR ARGS" >&2 && exit 64 ;;
 	esac
 	exit $status
 fi
 
+case ${1:-}:${2:-} in
+short: | all: | all-plain: | all-race: | plain:* | race:* | in:?*) ;;
+*) echo "usage: scripts/test.sh short | all | all-plain | all-race | plain ARGS | race ARGS | in DIR ARGS" >&2 && exit 64 ;;
+esac
 work=$(mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT
 : >"$work/notes"
 : >"$work/events"
 bin/tools/gotestsum --format-hide-empty-pkg --hide-summary skipped --jsonfile "$work/events" \
-	--raw-command -- scripts/test.sh events "$work" "${@:-}"
+	--raw-command -- scripts/test.sh events "$work" "$@"
 status=$?
 cp "$work/events" bin/test.json
 find "$work" -name 'race.*' -exec cat {} + >>"$work/notes"
 cat "$work/notes"
 races=$(grep -c 'WARNING: DATA RACE' "$work/notes")
-awk -v status=$status -v races="$races" -v mode="${1:-}" -v list="${ALLOWED_SKIPS:-}" \
+awk -v status=$status -v races="$races" -v mode="$1" -v list="${ALLOWED_SKIPS:-}" \
 	-f scripts/test-summary.awk "$work/events"

@@ -4,7 +4,7 @@ name: ci
 
 on:
   push:
-    branches: ["**"]
+    branches: [main]
   pull_request:
   schedule:
     - cron: "17 2 * * *"
@@ -63,12 +63,25 @@ jobs:
           fetch-depth: 0 # tests build earlier releases
           persist-credentials: false
 
+      # A saved cache is never updated, so each week and each release of Go get a new one.
+      - id: cache
+        run: echo "age=$(go env GOVERSION)-$(date +%G-%V)" >>"$GITHUB_OUTPUT"
+
       - uses: actions/cache@v4
         with:
           path: |
             /go/cache
             /go/pkg/mod
-          key: ${{ matrix.stage }}-${{ hashFiles('**/go.sum') }}
+          key: ${{ matrix.stage }}-${{ steps.cache.outputs.age }}-${{ hashFiles('**/go.sum') }}
+
+      # Docker can limit a container's memory only if the root cgroup has no process.
+      - name: Leave the root cgroup
+        working-directory: /sys/fs/cgroup
+        run: |
+          mkdir job
+          mapfile -t pids <cgroup.procs
+          for pid in "${pids[@]}"; do echo "$pid" >job/cgroup.procs || true; done
+          echo +cpu +memory +pids >cgroup.subtree_control
 
       - name: Run the stage
         env:

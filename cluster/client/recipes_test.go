@@ -102,7 +102,7 @@ func TestALockEndsWithItsHolder(t *testing.T) {
 	select {
 	case <-now.Lost():
 	default:
-		t.Error("a released lock counts as lost")
+		t.Error("Lost is still open after Release")
 	}
 }
 

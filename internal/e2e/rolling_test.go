@@ -18,7 +18,7 @@ import (
 
 var (
 	rollingKeys = flag.Int("rolling-keys", 0,
-		"keys of 800 bytes in the store while TestRollingRestart restarts its nodes; 0: 3,000, or 300 with -short")
+		"keys of 800 bytes in the store while TestRollingRestart restarts its nodes; 0: 3,000, or 300 in a short run")
 	rollingWindow = flag.Duration("rolling-window", 0,
 		"fail TestRollingRestart if no write was done for longer; 0: only measure, as a busy machine wants it")
 )

@@ -109,7 +109,7 @@ func TestPorcupineKV(t *testing.T) {
 		}
 		_, known := verdicts[name]
 		require.True(t, known, name)
-		if testing.Short() && strings.HasPrefix(name, "c50") {
+		if short.Pick(true, false) && strings.HasPrefix(name, "c50") {
 			continue // porcupine takes seconds for these
 		}
 		require.Equal(t, strings.HasSuffix(name, "-ok"), isLinearizable(t, h), name)

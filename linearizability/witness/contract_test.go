@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/model"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
@@ -18,10 +19,7 @@ import (
 var histories = flag.Float64("histories", 1, "how many times the usual number of random histories to try")
 
 func scaled(n int) int {
-	if testing.Short() {
-		n /= 5
-	}
-	return int(float64(n) * *histories)
+	return int(float64(short.Pick(n/5, n)) * *histories)
 }
 
 func dump(h *history.History) string {

@@ -1,6 +1,6 @@
 // Package pagetest opens Lockstep's pages in a real browser, for their tests.
 //
-// Start skips the test under -short, or if no browser is installed. Open shows a page, and fails
+// Start skips the test in a short run, or if no browser is installed. Open shows a page, and fails
 // the test if the page writes to the console, throws an exception, or requests any other file. With
 // LOCKSTEP_PAGE_SHOTS=DIR a screenshot of each page is saved at the end of its test.
 package pagetest
