@@ -151,7 +151,7 @@ func TestWhatIsNeededIsLeft(t *testing.T) {
 		require.Len(t, r.Plan.Operations, max(n.puts, n.clients))
 		require.Equal(t, max(1, n.clients), r.Plan.Clients.Count)
 		require.Equal(t, n.nodes, r.Plan.Nodes)
-		require.Zero(t, r.Plan.Spares)
+		require.Equal(t, min(1, want[plan.Twin]), r.Plan.Spares, "only a twin needs a spare")
 		require.Equal(t, n.loss, r.Plan.Network.LossPPM > 0)
 		require.Zero(t, r.Plan.Network.DuplicatePPM)
 		if n.pipeline > 1 {
@@ -165,6 +165,23 @@ func TestWhatIsNeededIsLeft(t *testing.T) {
 		}
 		require.Equal(t, before, keyOf(p), "the plan that was given has changed")
 	})
+}
+
+// A twin runs on a spare. The usual seeds of TestWhatIsNeededIsLeft draw no bug that needs one.
+func TestATwinKeepsItsSpare(t *testing.T) {
+	n := &bugTrigger{faults: map[plan.Kind]int{plan.Twin: 1}}
+	for seed := range uint64(2000) {
+		p, err := plan.Draw(seed, "standard")
+		require.NoError(t, err)
+		if !n.met(p) {
+			continue
+		}
+		r, err := Shrink(t.Context(), p, fake(1, failing(n.met)), Options{})
+		require.NoError(t, err)
+		require.Equal(t, 1, r.Plan.Spares)
+		return
+	}
+	t.Fatal("no plan has a twin")
 }
 
 // For a failure that depends on chance, as most do, the shrunk plan still fails, and it passes if
