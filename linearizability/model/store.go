@@ -442,17 +442,18 @@ func matchesRead(keys *keyspace, s *history.Step, result *history.StepResult) bo
 		if i == len(result.Pairs) {
 			return false
 		}
-		ok = e.matches(&result.Pairs[i])
+		ok = e.matches(&result.Pairs[i], s.KeysOnly)
 		i++
 		return ok
 	})
 	return ok
 }
 
-// matches reports whether a returned pair agrees with the entry.
-func (e *entry) matches(p *history.Pair) bool {
-	return e.key == p.Key && e.value == p.Value && (p.Revision == 0 || p.Revision == e.mod) &&
-		(p.Version == 0 || p.Version == e.version)
+// matches reports whether a returned pair agrees with the entry. With keyOnly, the pair may lack
+// its value.
+func (e *entry) matches(p *history.Pair, keyOnly bool) bool {
+	return e.key == p.Key && (e.value == p.Value || keyOnly && p.Value == "") &&
+		(p.Revision == 0 || p.Revision == e.mod) && (p.Version == 0 || p.Version == e.version)
 }
 
 // Replay verifies that an order is a linearization, as Key.Replay does.

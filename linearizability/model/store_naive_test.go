@@ -152,6 +152,9 @@ func (n *naiveStore) step(keys map[string]naiveKey, s history.Step) (r history.S
 	for _, key := range naiveRange(keys, s) {
 		k := keys[key]
 		r.Count++
+		if s.KeysOnly {
+			k.value = ""
+		}
 		if !s.CountOnly && (s.Limit == 0 || int64(len(r.Pairs)) < s.Limit) {
 			r.Pairs = append(r.Pairs, history.Pair{Key: key, Value: k.value, Revision: k.mod, Version: k.version})
 		}

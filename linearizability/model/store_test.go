@@ -146,7 +146,7 @@ func (s *simulation) steps() (steps []history.Step) {
 }
 
 func (s *simulation) get() history.Step {
-	step := history.Step{Kind: history.Get, Key: s.key()}
+	step := history.Step{Kind: history.Get, Key: s.key(), KeysOnly: s.IntN(5) == 0}
 	switch s.IntN(4) {
 	case 0:
 		step.Key, step.End = "/", history.PrefixEnd("/")

@@ -249,7 +249,9 @@ func (w *witness) addObservation(pairs []history.Pair, at int64) {
 		if p.Revision == 0 {
 			continue
 		}
-		w.revisionOf[keyValue{p.Key, p.Value}] = p.Revision
+		if p.Value != "" { // a keys-only read has no values
+			w.revisionOf[keyValue{p.Key, p.Value}] = p.Revision
+		}
 		if p.Revision < at {
 			w.unchanged[p.Key] = append(w.unchanged[p.Key], span{p.Revision, at})
 		}
@@ -410,7 +412,8 @@ func (t *partialOrder) placeWriter(i int32, revision int64) bool {
 		return false
 	}
 	for _, p := range t.writtenAt[revision] {
-		if e, ok := t.state.keys.get(p.Key); !ok || !e.matches(&p) {
+		// An empty value may come from a keys-only read. If not, the read's own step checks it.
+		if e, ok := t.state.keys.get(p.Key); !ok || !e.matches(&p, true) {
 			return false
 		}
 	}

@@ -131,7 +131,6 @@ func TestRefused(t *testing.T) {
 			"{:process 0, :type :invoke, :f :read, :value [1 nil]}\n{:process 0, :type :ok, :f :read, :value [2 3]}", 2,
 			"process 0 completes an operation on key 2, but invoked one on 1 in line 1"},
 		// Maelstrom.
-		{"maelstrom", call, 1, ":write with a value that is not [key argument]: 1"},
 		{"maelstrom", "{:process 0, :type :invoke, :f :write, :value [0 1]}\n{:process 0, :type :fail, :f :write, " +
 			":value [0 1], :error :net-timeout}", 2,
 			":write failed by a timeout, which leaves unknown whether it took effect: :info was expected"},

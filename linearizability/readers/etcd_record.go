@@ -47,6 +47,7 @@ type etcdRange struct {
 	Start, End string
 	Limit      int64
 	Revision   int64
+	KeysOnly   bool   `json:",omitzero"`
 	Key        string `json:",omitzero"`
 	WithPrefix bool   `json:",omitzero"`
 }
@@ -135,6 +136,7 @@ type etcdResponse struct {
 	Compact     *struct{}          `json:",omitzero"`
 	ClientError string             `json:",omitzero"`
 	Revision    int64
+	MemberID    string `json:"member-id,omitzero"` // the node that responded; ignored
 
 	Persisted         bool            `json:",omitzero"`
 	PersistedRevision int64           `json:",omitzero"`
@@ -242,7 +244,9 @@ func (r *etcdRequest) transaction() (*history.Transaction, error) {
 
 // step converts a range request to a Step.
 func (r *etcdRange) step() (history.Step, error) {
-	s := history.Step{Kind: history.Get, Key: r.Start, End: r.End, Limit: r.Limit, Revision: max(0, r.Revision)}
+	s := history.Step{
+		Kind: history.Get, Key: r.Start, End: r.End, Limit: r.Limit, Revision: max(0, r.Revision), KeysOnly: r.KeysOnly,
+	}
 	if r.Key == "" && !r.WithPrefix {
 		return s, nil
 	}

@@ -12,7 +12,7 @@ func toSingleKey(o history.Operation) (history.Operation, bool) {
 		return o, false
 	}
 	step := t.Then[0]
-	if step.End != "" || step.Revision != 0 || step.Limit != 0 || step.CountOnly || step.Lease != 0 {
+	if step.End != "" || step.Revision != 0 || step.Limit != 0 || step.CountOnly || step.KeysOnly || step.Lease != 0 {
 		return o, false
 	}
 	o.Kind, o.Key, o.Transaction = step.Kind, step.Key, nil
@@ -57,7 +57,7 @@ func convertCondition(t *history.Transaction, o *history.Operation) bool {
 
 // isSimpleGet reports whether a step reads the current value of exactly this key.
 func isSimpleGet(s history.Step, key string) bool {
-	return s.Kind == history.Get && s.Key == key && s.End == "" && s.Revision == 0 && s.Limit == 0 && !s.CountOnly
+	return s == history.Step{Kind: history.Get, Key: key}
 }
 
 // convertResult copies the result of t to o. It returns false for a result that no store could have

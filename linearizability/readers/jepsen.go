@@ -70,13 +70,11 @@ func readJepsen(r *bufio.Reader, o Options) (*history.History, error) {
 }
 
 // readMaelstrom reads the history.edn of Maelstrom's lin-kv workload, whose values are [key
-// argument]. Its clients complete an operation with :fail if the error is definite or the operation
-// is a read, and otherwise with :info. A read that fails because the key does not exist is Refused,
-// as in Maelstrom's own checker.
+// argument], or only the argument in the file of one key. Its clients complete an operation with
+// :fail if the error is definite or the operation is a read, and otherwise with :info. A read that
+// fails because the key does not exist is Refused, as in Maelstrom's own checker.
 func readMaelstrom(r *bufio.Reader, o Options) (*history.History, error) {
-	j := newJepsenReader("maelstrom", maelstromRules)
-	j.layout = layoutKeyed
-	return j.readAll(r, o)
+	return newJepsenReader("maelstrom", maelstromRules).readAll(r, o)
 }
 
 func (j *jepsenReader) readAll(r *bufio.Reader, o Options) (*history.History, error) {
@@ -222,9 +220,6 @@ func (j *jepsenReader) split(e *event) (string, *form, error) {
 }
 
 func (j *jepsenReader) layoutError(e *event, this, that string) error {
-	if j.layoutLine == 0 {
-		return failAt(e.line, ":%s with %s: %s", e.f, this, quoteShort(e.value.canonical()))
-	}
 	return failAt(e.line, ":%s with %s, %s, but that in line %d %s",
 		e.f, this, quoteShort(e.value.canonical()), j.layoutLine, that)
 }
