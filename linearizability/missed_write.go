@@ -53,8 +53,7 @@ func firstMissedWrite(ops []model.Op) (missedWrite, bool) {
 // evaluated.
 func reportsRevision(o *model.Op) bool {
 	t := o.Transaction
-	return o.Outcome != history.Unknown && t.Answered && t.Failure == history.NoFailure && t.Kind == history.Steps &&
-		o.Revision != 0
+	return o.Outcome != history.Unknown && o.Revision != 0 && t.Kind != history.Compact && t.Kind != history.Defragment
 }
 
 // add records that ops[i] has returned.
@@ -62,9 +61,10 @@ func (n *newestRevisions) add(ops []model.Op, i int32) {
 	if n.overall < 0 || ops[i].Revision > ops[n.overall].Revision {
 		n.overall = i
 	}
-	for _, key := range writtenKeys(&ops[i]) {
-		if j, there := n.byKey[key]; !there || ops[i].Revision > ops[j].Revision {
-			n.byKey[key] = i
+	for _, s := range effectiveWrites(&ops[i]) {
+		// The result of a range delete does not show which keys it deleted.
+		if j, there := n.byKey[s.Key]; s.End == "" && (!there || ops[i].Revision > ops[j].Revision) {
+			n.byKey[s.Key] = i
 		}
 	}
 }
@@ -87,39 +87,64 @@ func (n *newestRevisions) missedBy(ops []model.Op, i int32) (missedWrite, bool) 
 	// what was missed, so this loop looks for the oldest write that ops[i] missed.
 	for w := range ops {
 		x := &ops[w]
-		if !reportsRevision(x) || x.Return >= o.Invoke || x.Revision <= o.Revision || len(writtenKeys(x)) == 0 {
+		if !reportsRevision(x) || x.Return >= o.Invoke || x.Revision <= o.Revision || len(effectiveWrites(x)) == 0 {
 			continue
 		}
 		best := &ops[m.missed]
-		if len(writtenKeys(best)) == 0 || x.Revision < best.Revision {
+		if len(effectiveWrites(best)) == 0 || x.Revision < best.Revision {
 			m.missed = int32(w)
 		}
 	}
 	return m, true
 }
 
-// writtenKeys returns the keys that an operation certainly wrote. A range delete is represented by
-// its start key.
-func writtenKeys(o *model.Op) []string {
-	var keys []string
-	for i, s := range o.Transaction.Ran() {
-		if s.Kind == history.Put || s.Kind == history.Delete && i < len(o.Transaction.Results) &&
-			o.Transaction.Results[i].Deleted > 0 {
-			keys = append(keys, s.Key)
+// effectiveWrites returns the steps of an operation that certainly changed keys.
+func effectiveWrites(o *model.Op) []*history.Step {
+	var writes []*history.Step
+	visitResults(o.Operation, func(s *history.Step, r *history.StepResult) {
+		if s.Kind == history.Put || s.Kind == history.Delete && r.Deleted > 0 {
+			writes = append(writes, s)
 		}
-	}
-	return keys
+	})
+	return writes
 }
 
 // readPairs returns the key-value pairs that an operation read at the current revision.
 func readPairs(o *model.Op) []history.Pair {
 	var pairs []history.Pair
-	for i, s := range o.Transaction.Ran() {
-		if s.Kind == history.Get && s.Revision == 0 && i < len(o.Transaction.Results) {
-			pairs = append(pairs, o.Transaction.Results[i].Pairs...)
+	visitResults(o.Operation, func(s *history.Step, r *history.StepResult) {
+		if s.Kind == history.Get && s.Revision == 0 {
+			pairs = append(pairs, r.Pairs...)
+		}
+	})
+	return pairs
+}
+
+// findReusedRevision looks for a write whose revision another write created, or a result had
+// reported before the write was invoked. It returns nil if there is none.
+func (k *keyCheck) findReusedRevision() *verdict.Contradiction {
+	reportedBy := map[uint64][]int{}
+	for i := range k.p.Ops {
+		o := &k.p.Ops[i]
+		if !reportsRevision(o) {
+			continue
+		}
+		earlier := reportedBy[o.Revision]
+		reportedBy[o.Revision] = append(earlier, i)
+		if len(effectiveWrites(o)) == 0 {
+			continue
+		}
+		for _, j := range earlier {
+			if other := &k.p.Ops[j]; other.Return < o.Invoke || len(effectiveWrites(other)) > 0 {
+				return &verdict.Contradiction{
+					Kind: verdict.RevisionReused, Operations: []int32{k.p.Index[j], k.p.Index[i]},
+					Sentence: fmt.Sprintf("%s, but %s by %s shows that another write created that revision",
+						k.describeResult(o), other.Call(), k.h.ClientName(other.Client)),
+				}
+			}
 		}
 	}
-	return pairs
+	return nil
 }
 
 // explainMissedWrite returns the counterexample for m: a result whose revision is older than that
@@ -131,12 +156,12 @@ func (k *keyCheck) explainMissedWrite(m missedWrite) verdict.Contradiction {
 	}
 	slices.Sort(why.Operations)
 	asked, by := k.h.ClientName(o.Client), k.h.ClientName(w.Client)
-	if len(writtenKeys(w)) == 0 {
+	if len(effectiveWrites(w)) == 0 {
 		why.Sentence = fmt.Sprintf("%s, but %s by %s had shown revision %d before %s asked",
 			k.describeResult(o), w.Call(), by, w.Revision, asked)
 		return why
 	}
-	if len(writtenKeys(o)) == 0 {
+	if len(effectiveWrites(o)) == 0 {
 		why.Kind = verdict.StaleRead
 	}
 	why.Sentence = fmt.Sprintf("%s, which misses %s by %s (revision %d), done before %s asked",

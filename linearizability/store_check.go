@@ -1,6 +1,7 @@
 package linearizability
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -27,8 +28,12 @@ func (k *keyCheck) runStoreTiers() {
 		k.reportNoTier()
 		return
 	}
+	if why := k.findEvidentViolation(); why != nil {
+		k.result.Verdict, k.result.Tier, k.result.Contradiction = verdict.Violation, verdict.Search, why
+		return
+	}
 	// The search always collects its partial orders, even without Options.Certificates, because
-	// explainStore needs them.
+	// explainLongestOrder needs them.
 	found := search.CheckStore(k.p.Ops, k.budget(), true)
 	k.result.Steps = found.Steps
 	switch found.Verdict {
@@ -36,7 +41,7 @@ func (k *keyCheck) runStoreTiers() {
 		k.accept(verdict.Search, found.Order)
 	case verdict.Violation:
 		k.result.Verdict, k.result.Tier = verdict.Violation, verdict.Search
-		why := k.explainStore(found.Partial)
+		why := k.explainLongestOrder(found.Partial)
 		k.result.Contradiction = &why
 		k.recordPartialOrders(found.Partial)
 	default:
@@ -44,14 +49,13 @@ func (k *keyCheck) runStoreTiers() {
 	}
 }
 
-// explainStore explains a violation among transactions. It prefers a result whose revision is older
-// than that of an operation that returned before it was invoked. Otherwise it describes where the
-// longest of the partial linearizations in `partials` gets stuck.
-func (k *keyCheck) explainStore(partials [][]int32) verdict.Contradiction {
+// findEvidentViolation returns a violation that needs no search, or nil. A few writes of unknown
+// outcome can exhaust the search's budget before it reaches such a result.
+func (k *keyCheck) findEvidentViolation() *verdict.Contradiction {
 	if m, ok := firstMissedWrite(k.p.Ops); ok {
-		return k.explainMissedWrite(m)
+		return new(k.explainMissedWrite(m))
 	}
-	return k.explainLongestOrder(partials)
+	return cmp.Or(k.findReusedRevision(), findUnwrittenValue(k.h))
 }
 
 // explainLongestOrder describes where the longest partial linearization gets stuck: at the
