@@ -39,6 +39,9 @@ func (s *settings) printResult(c fileResult) {
 			s.printContradiction(c.History, k.Contradiction)
 		}
 	}
+	if c.hint != "" {
+		fmt.Fprintf(s.Out, "\n  hint: %s\n", c.hint)
+	}
 	s.printRecorderHints(c)
 }
 

@@ -22,6 +22,7 @@ import (
 type fileResult struct {
 	name string
 	page string // the name of its page in the HTML directory
+	hint string // names a flag that would explain its violation
 	report.Checked
 	err error
 }
@@ -82,6 +83,7 @@ func (s *settings) checkFile(ctx context.Context, name string, p *progressMeter)
 	})
 	c.Command = s.replayCommand(name)
 	c.Nanoseconds = time.Since(started).Nanoseconds()
+	c.hint = s.flagHint(ctx, c)
 	return c
 }
 
@@ -124,8 +126,11 @@ func (s *settings) reportAll(all []fileResult, details string, out *reportWriter
 func exitError(all []fileResult) error {
 	count := map[verdict.Verdict]int{}
 	var unread []error
-	interrupted := false
+	interrupted, hint := false, ""
 	for _, c := range all {
+		if hint == "" && c.hint != "" {
+			hint = c.name + ": " + c.hint
+		}
 		switch {
 		case errors.Is(c.err, errInterrupted):
 			interrupted = true
@@ -138,7 +143,7 @@ func exitError(all []fileResult) error {
 	}
 	switch {
 	case count[verdict.Violation] > 0:
-		return exit.New(exit.Failure, "", "%s not linearizable", formatSubject(count[verdict.Violation], len(all)))
+		return exit.New(exit.Failure, hint, "%s not linearizable", formatSubject(count[verdict.Violation], len(all)))
 	case len(unread) == 1:
 		return exit.Wrap(exit.BadData, "", unread[0])
 	case len(unread) > 1:
