@@ -10,8 +10,8 @@ import (
 
 // findUnwrittenValue looks for a result with a value that its key can't have held in any order: the
 // value is not the initial one, and no put of it that may have taken effect was invoked before the
-// result returned. It returns nil if there is none, and takes linear time. It ignores a key from its
-// first append on, since appends combine values.
+// result returned. It returns nil if there is none, and takes linear time. It ignores a key from
+// its first append on, since appends combine values.
 func findUnwrittenValue(h *history.History) *verdict.Contradiction {
 	type keyValue struct{ key, value string }
 	// The loop runs backwards, so that these maps keep the operation that was invoked first.

@@ -29,7 +29,7 @@ func (s *settings) flagHint(ctx context.Context, c fileResult) string {
 		options := linearizability.Options{Steps: s.Budget.Steps, Workers: s.Workers, Tiers: s.Tiers}
 		return ctx.Err() == nil && linearizability.Check(ctx, &h, options).Verdict == verdict.Linearizable
 	}
-	// The model mutex ignores fencing tokens, so it would hide a falling one instead of explaining it.
+	// The model mutex ignores fencing tokens, so it would hide a falling one.
 	if h.Operations[0].Kind.Locks() && !slices.Contains(violationKinds(c.Result), verdict.FenceBackwards) {
 		h.Operations = slices.Clone(h.Operations)
 		for i := range h.Operations {
@@ -43,14 +43,15 @@ func (s *settings) flagHint(ctx context.Context, c fileResult) string {
 		h.Origin.Initial = possibleInitialValue(&h, i)
 		if h.Origin.Initial.Present && passes() {
 			value := quote.Word(h.Origin.Initial.Data)
-			return "if every key starts as " + value + ", pass --initial " + value + ": the history is then linearizable"
+			return "if every key starts as " + value + ", pass --initial " + value +
+				": the history is then linearizable"
 		}
 	}
 	return ""
 }
 
-// possibleInitialValue returns the value that operation i found, unless an acknowledged write of its
-// key preceded it. That spares most real violations the recheck.
+// possibleInitialValue returns the value that operation i found, unless an acknowledged write of
+// its key preceded it. That spares most real violations the recheck.
 func possibleInitialValue(h *history.History, i int32) history.Value {
 	o := &h.Operations[i]
 	for _, w := range h.Operations[:i] {
