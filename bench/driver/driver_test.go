@@ -83,6 +83,31 @@ func TestEchoes(t *testing.T) {
 	}
 }
 
+// An idle connection is reused while it is open, and replaced once the server has closed it. A
+// request that the server has received is never sent again.
+func TestIdleConnections(t *testing.T) {
+	senders := make(chan string, 10)
+	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		senders <- r.RemoteAddr
+		if r.Method == http.MethodDelete {
+			panic(http.ErrAbortHandler)
+		}
+	}))
+	defer server.Close()
+	c := open(t, "kv-http", server.Listener.Addr().String())
+	send := func(o workload.Operation, want history.Outcome) (sender string) {
+		time.Sleep(50 * time.Millisecond)
+		require.Equal(t, want, c.Do(t.Context(), &o).Outcome)
+		require.Len(t, senders, 1)
+		return <-senders
+	}
+	first := send(put, history.Done)
+	require.Equal(t, first, send(put, history.Done))
+	server.CloseClientConnections()
+	send(put, history.Done)
+	send(remove, history.Unknown)
+}
+
 // The bytes in flight on a connection fit into the receiver's window, and all frames are sent
 // eventually.
 func TestABoundOnWhatIsUnderWay(t *testing.T) {

@@ -12,6 +12,10 @@ import (
 	"time"
 )
 
+// probeAfter is the idle time after which a connection is tested before its reuse. Busy connections
+// are spared the system call.
+const probeAfter = 5 * time.Millisecond
+
 // connPool is a minimal HTTP/1.1 transport with keep-alive connections. net/http's transport wakes
 // two more goroutines per request, which costs as much CPU as the servers under test on the same
 // machine.
@@ -27,9 +31,10 @@ type connPool struct {
 // pooledConn is a keep-alive connection with its buffers.
 type pooledConn struct {
 	net.Conn
-	host    string
-	reader  *bufio.Reader
-	request bytes.Buffer
+	host      string
+	reader    *bufio.Reader
+	request   bytes.Buffer
+	idleSince time.Time
 }
 
 // RoundTrip sends a request on the calling goroutine. It obeys the context's deadline, but not an
@@ -89,14 +94,20 @@ func (b *httpBody) Close() error {
 	return nil
 }
 
-// get returns an idle connection to host, or dials a new one.
+// get returns an idle connection to host, or dials a new one. It skips connections that the server
+// has closed, because a retry after the failure could apply a write twice.
 func (p *connPool) get(ctx context.Context, host string) (*pooledConn, error) {
 	p.mu.Lock()
-	if last := len(p.idle) - 1; p.host == host && last >= 0 {
+	for p.host == host && len(p.idle) > 0 {
+		last := len(p.idle) - 1
 		c := p.idle[last]
 		p.idle = p.idle[:last]
 		p.mu.Unlock()
-		return c, nil
+		if time.Since(c.idleSince) < probeAfter || isReusable(c.Conn) {
+			return c, nil
+		}
+		c.Close()
+		p.mu.Lock()
 	}
 	p.mu.Unlock()
 	raw, err := (&net.Dialer{Timeout: p.timeout}).DialContext(ctx, "tcp", host)
@@ -108,6 +119,7 @@ func (p *connPool) get(ctx context.Context, host string) (*pooledConn, error) {
 
 // put returns a connection to the pool. Idle connections to another host are closed.
 func (p *connPool) put(c *pooledConn) {
+	c.idleSince = time.Now()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.closed {
