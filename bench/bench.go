@@ -80,6 +80,8 @@ type Result struct {
 	// write since the first fault, or 0 if there was no fault.
 	Faults []Fault
 	Outage time.Duration
+	// OutageAtLeast is true if Outage is a lower bound, because it lasted until the load ended.
+	OutageAtLeast bool
 	// Servers and Generator are the resources that the store's processes and this process used
 	// after the warm-up. Each is nil if unknown.
 	Servers, Generator *usage.Usage

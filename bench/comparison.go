@@ -108,7 +108,8 @@ func RowOf(f Figure, all []Summary) Row {
 		}
 		c.Median, c.Spread = statistics.Median(c.Values), statistics.Spread(c.Values)
 		c.P = statistics.MannWhitney(baseline.Values, c.Values)
-		if baseline.Median != 0 && len(c.Values) > 0 {
+		bounded := max(baseline.Median, c.Median) < float64(load.Never/2)
+		if bounded && baseline.Median != 0 && len(c.Values) > 0 {
 			c.Ratio = c.Median / baseline.Median
 		}
 	}

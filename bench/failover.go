@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -162,12 +163,16 @@ func (m *outageMeter) reset() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.longest = 0
+	m.lastAck = cmp.Or(m.lastAck, m.now())
 }
 
 func (m *outageMeter) recordAck() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	now := m.now()
+	if now.Equal(m.end) {
+		return
+	}
 	if !m.lastAck.IsZero() {
 		m.longest = max(m.longest, now.Sub(m.lastAck))
 	}
@@ -175,14 +180,12 @@ func (m *outageMeter) recordAck() {
 }
 
 // longestOutage returns the longest time without an acknowledged write, including one that lasts to
-// the end of the load. It returns 0 if no write was ever acknowledged.
-func (m *outageMeter) longestOutage() time.Duration {
+// the end of the load. In that case atLeast is true.
+func (m *outageMeter) longestOutage() (_ time.Duration, atLeast bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.lastAck.IsZero() {
-		return 0
-	}
-	return max(m.longest, m.now().Sub(m.lastAck))
+	last := m.now().Sub(m.lastAck)
+	return max(m.longest, last), last > m.longest
 }
 
 // outageClient reports acknowledged writes to an outageMeter, and backs off after a failure.

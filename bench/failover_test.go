@@ -59,10 +59,11 @@ func (e *fakeElectingCluster) Do(ctx context.Context, o *workload.Operation) loa
 }
 
 // TestOutages verifies that the gap between two acknowledged writes is measured with any node as
-// leader, even if the gap lasts until the end.
+// leader, and that it is unbounded if it lasts until the end. The second round then has no
+// acknowledged write at all.
 func TestOutages(t *testing.T) {
 	for takes, want := range map[time.Duration]time.Duration{
-		700 * time.Millisecond: 700 * time.Millisecond, time.Hour: 4 * time.Second,
+		700 * time.Millisecond: 700 * time.Millisecond, time.Hour: load.Never,
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var file bytes.Buffer
@@ -78,6 +79,7 @@ func TestOutages(t *testing.T) {
 			require.NoError(t, err)
 			require.Len(t, all, 2)
 			require.InDelta(t, want, all[0], float64(10*time.Millisecond))
+			require.InDelta(t, want, all[1], float64(10*time.Millisecond))
 			require.Equal(t, []int{2, 3}, e.started, "who led comes back")
 			require.NoError(t, r.Close())
 			require.Contains(t, file.String(), `"n3"`, "the history tells of it")

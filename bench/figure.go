@@ -20,13 +20,13 @@ type Figure struct {
 	Of func(*Result) (float64, bool)
 }
 
-// Figures lists the figures that are reported for every run.
+// Figures lists the figures that are reported for every run. A percentile may be load.Never.
 var Figures = []Figure{
 	{"throughput", "ops/s", true, func(r *Result) (float64, bool) { return r.Rate(), true }},
-	{"p50", "p50-ns/op", false, quantile(0, .5)},
-	{"p90", "p90-ns/op", false, quantile(0, .9)},
-	{"p99", "p99-ns/op", false, quantile(0, .99)},
-	{"p99.9", "p99.9-ns/op", false, quantile(0, .999)},
+	{"p50", "p50-ns/op", false, waited(.5)},
+	{"p90", "p90-ns/op", false, waited(.9)},
+	{"p99", "p99-ns/op", false, waited(.99)},
+	{"p99.9", "p99.9-ns/op", false, waited(.999)},
 	{"max", "max-ns/op", false, latency(0, load.Latencies.Max)},
 	{"servers' CPU", "server-cpu-ns/op", false, func(r *Result) (float64, bool) {
 		if r.Servers == nil {
@@ -68,7 +68,11 @@ func Primary(m *Model) Figure {
 	if len(m.Stages) == 0 {
 		return Figures[0]
 	}
-	return Figure{"p99", "p99-ns/op", false, func(r *Result) (float64, bool) { return float64(r.Waited(.99)), true }}
+	return Figure{"p99", "p99-ns/op", false, waited(.99)}
+}
+
+func waited(share float64) func(*Result) (float64, bool) {
+	return func(r *Result) (float64, bool) { return float64(r.Waited(share)), r.Ended()+r.Dropped > 0 }
 }
 
 func quantile(kind history.Kind, share float64) func(*Result) (float64, bool) {

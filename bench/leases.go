@@ -31,7 +31,7 @@ type Leased struct {
 	Lost int
 	// Rate is the constant load, in operations per second, under which the leases were left to
 	// expire. Expiry holds the latencies of the operations that completed while the leases were
-	// expiring.
+	// expiring. One that failed or was dropped counts as the longest latency that can be recorded.
 	Rate   float64
 	Expiry load.Latencies
 	// BeforeExpiry holds the latencies under the constant load of the field Rate, before the first
@@ -101,6 +101,9 @@ func (s *Subject) Leases(
 		return l, err
 	}
 	for i := range r.Seconds {
+		for range r.Seconds[i].Failed + r.Seconds[i].Dropped {
+			r.Seconds[i].Latencies.Add(load.LengthMax)
+		}
 		switch {
 		case i < int(ttl.Seconds()*2/3):
 			// No lease has expired yet, because each was renewed at most a third of its TTL before

@@ -20,7 +20,9 @@ func TestSilenceEndsWithTheLoad(t *testing.T) {
 			}
 			time.Sleep(time.Minute)
 			s.recordAck()
-			require.Equal(t, max(time.Second, 10*time.Second-lastAcknowledged), s.longestOutage())
+			outage, atLeast := s.longestOutage()
+			require.Equal(t, outage > time.Second, atLeast)
+			require.Equal(t, max(time.Second, 10*time.Second-lastAcknowledged), outage)
 		})
 	}
 }

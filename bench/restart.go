@@ -31,7 +31,8 @@ const (
 
 // Outages takes the leader down under load, once per round, and returns each round's longest time
 // without an acknowledged write. A round lasts for length, and the failover comes after a fifth of
-// it. report receives each round's result, and may be nil.
+// it. The result is load.Never if the outage covers the round's last fifth, since its end is then
+// unknown. report receives each round's result, and may be nil.
 func (s *Subject) Outages(
 	ctx context.Context, length time.Duration, way Way, rounds int, report func(round int, outage time.Duration),
 ) (all []time.Duration, err error) {
@@ -43,6 +44,9 @@ func (s *Subject) Outages(
 		r, err := s.Run(ctx, m, nil)
 		if err != nil {
 			return 0, err
+		}
+		if r.OutageAtLeast && r.Outage > length/5 {
+			return load.Never, nil
 		}
 		return r.Outage, nil
 	})

@@ -9,10 +9,6 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// kindSamplesMin is the minimum number of operations of one kind, such as gets, that a run needs
-// for that kind's p99 to be checked separately.
-const kindSamplesMin = 300
-
 // Level is a service level objective (SLO) for latency and failures.
 type Level struct {
 	// P99 is the limit on the 99th percentile of latency, for each kind of operation.
@@ -64,6 +60,8 @@ func (l Level) Judge(r *Result) Judgement {
 // the latency to compare with the limit.
 func (l Level) violation(r *Result, p99 time.Duration) string {
 	switch {
+	case r.Missing > 0:
+		return "reads did not find keys that were written"
 	case r.Count(history.Done) == 0:
 		return "nothing was done"
 	case r.Failures() > l.Failures:
@@ -79,26 +77,19 @@ func (l Level) violation(r *Result, p99 time.Duration) string {
 // isGeneratorLimited reports whether a missed service level is the load generator's fault: the
 // store met the level by the latencies in sent, which are measured from the actual send time.
 // Dropped operations count against the store, unless the generator's lag exceeded the store's
-// latency.
+// latency, or it ran out of sockets.
 func (l Level) isGeneratorLimited(r *Result, sent load.Latencies) bool {
 	p99 := sent.Quantile(.99)
-	return sent.Count() > 0 && r.Failures() <= l.Failures && p99 <= l.P99 &&
-		(r.Dropped == 0 || r.Lag.Quantile(.99) > p99)
+	return sent.Count() > 0 && r.Missing == 0 && r.Failures() <= l.Failures && p99 <= l.P99 &&
+		(r.Dropped == r.Unsent || r.Lag.Quantile(.99) > p99)
 }
 
 // slowestKindLatencies returns the latencies with the highest p99 of any kind of operation,
 // measured from the intended send time (due) and from the actual one (sent).
-//
-// A p99 over all kinds could hide a stall through coordinated omission: each later step of an
-// iteration is due only when the previous step has completed, so only the first step records the
-// wait. Every mix has a kind that occurs only as a first step.
 func slowestKindLatencies(r *Result) (due, sent load.Latencies) {
 	due, sent = r.Of(0)
 	for _, kind := range workload.Kinds {
 		ofDue, ofSent := r.Of(kind)
-		if ofDue.Count() < kindSamplesMin {
-			continue
-		}
 		due, sent = withHigherP99(due, ofDue), withHigherP99(sent, ofSent)
 	}
 	return due, sent

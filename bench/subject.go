@@ -135,7 +135,7 @@ func (s *Subject) Preload(ctx context.Context, progress func(done, of int)) erro
 			progress(int(done.Load()), keys)
 		}
 	})
-	return parallel.For(ctx, preloadWorkers, keys, func(worker, key int) error {
+	err := parallel.For(ctx, preloadWorkers, keys, func(worker, key int) error {
 		o := writers[worker].Write(sources[worker].Put(uint64(key)))
 		if err := writeWithRetry(ctx, s.clients[worker%len(s.clients)], &o); err != nil {
 			return fmt.Errorf("%s: the keys could not be written: %w", s.Name, err)
@@ -143,6 +143,10 @@ func (s *Subject) Preload(ctx context.Context, progress func(done, of int)) erro
 		done.Add(1)
 		return nil
 	})
+	if err == nil {
+		s.workload.MarkPreloaded()
+	}
+	return err
 }
 
 // writeWithRetry tries a put until it succeeds, at most preloadAttemptsMax times. A duplicate is
@@ -187,11 +191,32 @@ func (s *Subject) Run(ctx context.Context, m Model, progress func(load.Progress)
 	}
 	measured, err := load.Run(ctx, o)
 	r, failed := monitor.finish()
-	if len(r.Faults) > 0 {
-		r.Outage = failover.outage.longestOutage()
+	if len(r.Faults) > 0 && s.workload.Mix().Writes() {
+		r.Outage, r.OutageAtLeast = failover.outage.longestOutage()
 	}
 	r.Result = measured
+	if err == nil && r.Absent > 0 && r.Missing == 0 {
+		r.Missing = s.countMissing(ctx)
+	}
 	return r, errors.Join(err, failed)
+}
+
+// countMissing reads a sample of the preloaded keys, until a read fails, and returns how many it
+// did not find. That distinguishes a store that loses keys from one whose reads are only stale.
+func (s *Subject) countMissing(ctx context.Context) (missing int) {
+	const samples = 100
+	for i := range uint64(samples) {
+		step := workload.Step{Kind: history.Get, Key: i * uint64(s.Workload.Keys) / samples}
+		o := s.workload.Writer(firstPreloadClient).Write(step)
+		a := s.clients[0].Do(ctx, &o)
+		if a.Outcome != history.Done {
+			break
+		}
+		if !a.Found && s.workload.IsPreloaded(step) {
+			missing++
+		}
+	}
+	return missing
 }
 
 // setSchedule sets o.Schedule to the stages of the open model m. It puts a warm-up stage in front,

@@ -1,8 +1,12 @@
 package load
 
 import (
+	"errors"
+	"regexp"
 	"runtime"
+	"strings"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench/workload"
@@ -14,6 +18,12 @@ const (
 	outcomes = int(history.Refused) + 1
 	// errorsMax limits the distinct error messages that each shard of the collector counts.
 	errorsMax = 5
+)
+
+var (
+	errMissing = errors.New("a read did not find a key that was written before the run")
+	// localAddress matches the part of a network error that differs for each connection.
+	localAddress = regexp.MustCompile(`\S+:\d+->`)
 )
 
 // sample is one completed operation. Its times count from the start of the run.
@@ -41,16 +51,17 @@ type collector struct {
 
 // shard holds the samples of a subset of the workers.
 type shard struct {
-	mu           sync.Mutex
-	latency      [kinds][outcomes]Latencies // from the intended send time
-	serviceTime  [kinds][outcomes]Latencies // from the actual send time
-	lag          Latencies                  // actual minus intended send time
-	seconds      []Second
-	doneInWindow int // operations that succeeded between the warm-up and the end
-	absent       int
-	dropped      int
-	errors       map[string]int
-	_            [64]byte // padding against false sharing
+	mu              sync.Mutex
+	latency         [kinds][outcomes]Latencies // from the intended send time
+	serviceTime     [kinds][outcomes]Latencies // from the actual send time
+	lag             Latencies                  // actual minus intended send time
+	seconds         []Second
+	doneInWindow    int // operations that succeeded between the warm-up and the end
+	absent          int
+	dropped         int
+	missing, unsent int
+	errors          map[string]int
+	_               [64]byte // padding against false sharing
 }
 
 // Second counts the operations that completed or were dropped within one second of a run.
@@ -90,6 +101,14 @@ func (c *collector) record(s *shard, op *sample) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := s.second(op.ended)
+	if op.outcome == history.Refused && isOutOfSockets(op.err) {
+		now.Dropped++
+		if op.measured {
+			s.dropped++
+			s.unsent++
+		}
+		return
+	}
 	if op.outcome == history.Done {
 		now.Done++
 		if now.Latencies.histogram == nil {
@@ -116,6 +135,14 @@ func (c *collector) record(s *shard, op *sample) {
 	if op.absent {
 		s.absent++
 	}
+	if op.err == errMissing {
+		s.missing++
+	}
+}
+
+// isOutOfSockets reports whether err means that the generator has no file descriptor or port left.
+func isOutOfSockets(err error) bool {
+	return errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE) || errors.Is(err, syscall.EADDRNOTAVAIL)
 }
 
 // recordError counts an error by its message. A new message is ignored once there are errorsMax
@@ -124,6 +151,9 @@ func (s *shard) recordError(err error) {
 	text := "no reason given"
 	if err != nil {
 		text = err.Error()
+	}
+	if strings.Contains(text, "->") { // the pattern is too slow for every refusal of a busy store
+		text = localAddress.ReplaceAllString(text, "")
 	}
 	if s.errors == nil {
 		s.errors = map[string]int{}

@@ -116,5 +116,7 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	}
 	stop()
 	r.reporter.Wait()
-	return r.collector.result(), ctx.Err()
+	result := r.collector.result()
+	result.chained = o.Schedule != nil && o.Workload.Mix().Steps() > 1
+	return result, ctx.Err()
 }

@@ -20,6 +20,9 @@ type Result struct {
 	// Dropped counts the operations that were due but not sent, because too many were in flight.
 	// Absent counts the reads that found nothing.
 	Dropped, Absent int
+	// Unsent counts the dropped operations for which the generator could not open a socket. Missing
+	// counts the reads that did not find a preloaded key; those of the load also count as refused.
+	Unsent, Missing int
 	// Lag is the load generator's delay between the intended and the actual send time. It is
 	// included in the latencies, although the store did not cause it.
 	Lag Latencies
@@ -30,6 +33,8 @@ type Result struct {
 	// Errors counts the failed operations by error message. Only the first few distinct messages
 	// are kept.
 	Errors map[string]int
+
+	chained bool // the model is open, and iterations have several steps
 }
 
 // Operations holds the latencies of the operations of one kind and outcome.
@@ -56,6 +61,8 @@ func (c *collector) result() *Result {
 		r.Lag.Merge(s.lag)
 		r.Dropped += s.dropped
 		r.Absent += s.absent
+		r.Unsent += s.unsent
+		r.Missing += s.missing
 		r.Within += s.doneInWindow
 		r.addSeconds(s.seconds)
 		for text, n := range s.errors {
@@ -125,15 +132,29 @@ func (r *Result) Failures() float64 {
 // Never is an infinite latency.
 const Never time.Duration = math.MaxInt64
 
+// Tail returns the latencies of successful operations from which to read the run's quantile share.
+// They cover all kinds, except in an open model with iterations of several steps, where they are
+// those of the slowest kind. There only the first step waits during a stall, since the others are
+// not yet due, and their short latencies would hide it.
+func (r *Result) Tail(share float64) Latencies {
+	tail, _ := r.Of(0)
+	for _, o := range r.Operations {
+		if r.chained && o.Outcome == history.Done && o.Latencies.Quantile(share) > tail.Quantile(share) {
+			tail = o.Latencies
+		}
+	}
+	return tail
+}
+
 // Waited returns the latency at a quantile of all operations that were due. Failed and dropped
 // operations count as the slowest, so that a store cannot look fast by refusing requests. Waited
-// returns Never if the quantile falls among those.
+// returns Never if the quantile falls among those, and otherwise reads it from Tail.
 func (r *Result) Waited(share float64) time.Duration {
-	latencies, _ := r.Of(0)
-	done := latencies.Count()
+	done := r.Count(history.Done)
 	due := done + r.Count(history.Refused) + r.Count(history.Unknown) + r.Dropped
 	if rank := share * float64(due); done > 0 && rank <= float64(done) {
-		return latencies.Quantile(rank / float64(done))
+		share = rank / float64(done)
+		return r.Tail(share).Quantile(share)
 	}
 	return Never
 }
@@ -141,9 +162,8 @@ func (r *Result) Waited(share float64) time.Duration {
 // Overloaded reports whether the latencies mostly measure the load generator instead of the store.
 // That is so if the p99 of its lag exceeds both lagMax and half of the p99 latency.
 func (r *Result) Overloaded() bool {
-	latencies, _ := r.Of(0)
 	late := r.Lag.Quantile(.99)
-	return late > lagMax && late > latencies.Quantile(.99)/2
+	return late > lagMax && late > r.Tail(.99).Quantile(.99)/2
 }
 
 // lagMax is how late the load generator may send an operation on a machine that is not overloaded.

@@ -89,6 +89,9 @@ func (w *worker) runIteration(ctx context.Context, due time.Duration, i *workloa
 		asked.End(step, a.Outcome == history.Done)
 		revision = a.Revision
 		s.absent = workload.Reads(step.Kind) && a.Outcome == history.Done && !a.Found
+		if s.absent && asked.IsPreloaded(step) { // a stale read may miss a newer key
+			s.outcome, s.err = history.Refused, errMissing
+		}
 		w.runner.collector.record(w.shard, &s)
 		due = s.ended
 	}

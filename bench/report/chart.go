@@ -117,8 +117,7 @@ func latencyChart(all []bench.Summary) template.HTML {
 	var ends []time.Duration
 	for i, s := range all {
 		for _, r := range s.Runs {
-			latencies, _ := r.Of(0)
-			merged[i].Merge(latencies)
+			merged[i].Merge(r.Tail(.99))
 		}
 		if merged[i].Count() > 0 {
 			ends = append(ends, merged[i].Quantile(0), merged[i].Max())

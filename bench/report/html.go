@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	_ "embed"
 	"fmt"
 	"html/template"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench"
+	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
@@ -124,11 +126,12 @@ func (r *Report) lines() (all []line) {
 	return all
 }
 
-// title returns the page's title, which is about the first subject. The others serve as
-// comparisons, and may be no-op servers.
+// title returns the page's title: the problem, or else the first subject's throughput. The others
+// serve as comparisons, and may be no-op servers.
 func (r *Report) title() string {
 	throughput := bench.Table(r.Standings)[0].Cells[0].Median
-	return fmt.Sprintf("%s: %s operations/s", r.Standings[0].Name, human.Thousands(int(math.Round(throughput))))
+	return cmp.Or(r.Problem,
+		fmt.Sprintf("%s: %s operations/s", r.Standings[0].Name, human.Thousands(int(math.Round(throughput)))))
 }
 
 func (r *Report) facts() []fact {
@@ -166,9 +169,9 @@ func rowOf(r bench.Row) row {
 }
 
 // Spread formats how much a cell's runs vary (half the interquartile range) as a percentage of
-// their median. It returns "" if there are fewer than two runs.
+// their median. It returns "" if there are fewer than two runs, or if one is unbounded.
 func Spread(c bench.Cell) string {
-	if len(c.Values) < 2 {
+	if len(c.Values) < 2 || slices.Contains(c.Values, float64(load.Never)) {
 		return ""
 	}
 	return fmt.Sprintf("±%.0f%%", 100*c.Spread)
@@ -198,6 +201,7 @@ func (r *Report) Warnings() []string {
 	}
 	for _, s := range r.Standings {
 		late, dropped, failed, absent, elections, outage := 0, 0, 0., 0, 0, time.Duration(0)
+		atLeast := ""
 		for _, r := range s.Runs {
 			if r.Overloaded() {
 				late++
@@ -207,6 +211,9 @@ func (r *Report) Warnings() []string {
 			absent += r.Absent
 			elections += len(r.Leaders)
 			outage = max(outage, r.Outage)
+			if r.OutageAtLeast {
+				atLeast = "at least "
+			}
 		}
 		for _, w := range []struct {
 			is   bool
@@ -218,8 +225,8 @@ func (r *Report) Warnings() []string {
 				human.Thousands(dropped))},
 			{failed > 0, fmt.Sprintf("up to %.2f%% of a run's operations had no result", 100*failed)},
 			{absent > 0, fmt.Sprintf("%s reads found nothing", human.Thousands(absent))},
-			{outage > 0, fmt.Sprintf("the leader was killed, and no write was acknowledged for %s", human.Span(outage))},
-			{elections > 0, fmt.Sprintf("the leader changed %d times", elections)},
+			{outage > 0, "the leader was killed, and no write was acknowledged for " + atLeast + human.Span(outage)},
+			{elections > 0, "the leader changed " + human.Count(elections, "time")},
 		} {
 			if w.is {
 				list = append(list, s.Name+": "+w.text)

@@ -38,6 +38,8 @@ type Report struct {
 	Histories []History
 	// The field Cut explains why the results are partial. It is empty if they are complete.
 	Cut string
+	// Problem says why the benchmark did not succeed, such as a missed bound. It is empty if it did.
+	Problem string
 }
 
 // History is the result of the linearizability check of one store's history.
@@ -73,6 +75,8 @@ func Arrival(m bench.Model) string {
 // Amount formats a value of a figure for display, with its unit.
 func Amount(f bench.Figure, v float64) string {
 	switch {
+	case v >= float64(load.Never/2): // the median of two runs halves it
+		return "unbounded"
 	case strings.HasSuffix(f.Unit, "ns/op"):
 		return human.Span(time.Duration(v))
 	case f.Unit == "server-B":
@@ -94,6 +98,7 @@ var OutcomeNames = map[history.Outcome]string{
 type jsonReport struct {
 	Command  string          `json:"command"`
 	Partial  string          `json:"partial,omitempty"` // see Report.Cut
+	Problem  string          `json:"problem,omitempty"`
 	Began    time.Time       `json:"began"`
 	Machine  machine.Machine `json:"machine"`
 	Workload string          `json:"workload"`
@@ -140,6 +145,7 @@ type jsonRun struct {
 	Leaders    []jsonLeaderChange `json:"leader_changes"`
 	Faults     []jsonFault        `json:"faults,omitempty"`
 	Outage     time.Duration      `json:"outage_ns,omitempty"` // see bench.Result.Outage
+	AtLeast    bool               `json:"outage_at_least,omitempty"`
 	Series     []jsonSecond       `json:"series"`
 }
 
@@ -186,6 +192,7 @@ func (r *Report) JSON(w io.Writer) error {
 	s := jsonReport{
 		Command: r.Command, Partial: r.Cut, Began: r.Began, Machine: r.Machine, Workload: r.Load(),
 		parameters: r.parameters(), Model: Arrival(r.Model), Checked: r.Histories, Table: map[string][]jsonCell{},
+		Problem: r.Problem,
 	}
 	for _, entry := range r.Standings {
 		all := jsonSubject{Name: entry.Name}
@@ -211,7 +218,8 @@ func (r *Report) JSON(w io.Writer) error {
 func runOf(r *bench.Result) jsonRun {
 	out := jsonRun{Began: r.Began, Seconds: r.Length.Seconds(), Rate: r.Rate(), Dropped: r.Dropped, Absent: r.Absent,
 		LagP99: r.Lag.Quantile(.99), LagMax: r.Lag.Max(), Overloaded: r.Overloaded(), Errors: r.Errors,
-		Operations: []jsonOperations{}, Leaders: []jsonLeaderChange{}, Outage: r.Outage, Series: []jsonSecond{}}
+		Operations: []jsonOperations{}, Leaders: []jsonLeaderChange{}, Outage: r.Outage, Series: []jsonSecond{},
+		AtLeast: r.OutageAtLeast}
 	for _, o := range r.Operations {
 		out.Operations = append(out.Operations,
 			jsonOperations{

@@ -180,8 +180,9 @@ type Workload struct {
 	cycled atomic.Uint64
 	// sources counts the Source values created by this workload and by the copies that the method
 	// Another made. Each Source uses its count to make its values unique.
-	sources *atomic.Uint64
-	filler  []byte
+	sources   *atomic.Uint64
+	filler    []byte
+	preloaded atomic.Bool
 }
 
 // New validates o and returns a workload.
@@ -246,6 +247,14 @@ func (w *Workload) End(s Step, done bool) {
 	if s.Insert {
 		w.inserts.end(s.Key, done)
 	}
+}
+
+// MarkPreloaded records that the store has acknowledged the puts of all Options.Keys keys.
+func (w *Workload) MarkPreloaded() { w.preloaded.Store(true) }
+
+// IsPreloaded reports whether all keys of a step were preloaded. No workload deletes those.
+func (w *Workload) IsPreloaded(s Step) bool {
+	return w.preloaded.Load() && s.Key+uint64(max(s.Count, 1)) <= uint64(w.o.Keys)
 }
 
 // Mix returns the workload's mix.

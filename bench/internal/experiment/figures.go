@@ -17,8 +17,9 @@ type putLatencies struct {
 	failed        int // operations of any kind that failed or were dropped
 }
 
-func putLatenciesOf(r *load.Result) putLatencies {
-	puts := load.Result{Dropped: r.Dropped} // the kinds of dropped operations are not recorded
+// putLatenciesOf expects one put in each iteration, whose number of operations is steps.
+func putLatenciesOf(r *load.Result, steps int) putLatencies {
+	puts := load.Result{Dropped: r.Dropped / steps}
 	for _, o := range r.Operations {
 		if o.Kind == history.Put {
 			puts.Operations = append(puts.Operations, o)
@@ -42,13 +43,16 @@ func formatLatency[N time.Duration | float64](nanos N) string {
 	return human.Span(time.Duration(nanos))
 }
 
-// median returns the median of durations, or 0 if there are none.
+// median returns the median of durations, or 0 if there are none. They may be load.Never.
 func median(all []time.Duration) time.Duration {
 	var nanos []float64
 	for _, d := range all {
 		nanos = append(nanos, float64(d))
 	}
-	return time.Duration(statistics.Median(nanos))
+	if middle := statistics.Median(nanos); middle <= float64(load.LengthMax) {
+		return time.Duration(middle)
+	}
+	return load.Never
 }
 
 // throughputColumns compares the median throughput of rounds alone with that of the other rounds.

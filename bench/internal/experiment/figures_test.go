@@ -21,14 +21,16 @@ func TestFailedPutsCountAsTheSlowest(t *testing.T) {
 		}
 		r.Operations = append(r.Operations, o)
 	}
-	require.Zero(t, putLatenciesOf(&r))
+	require.Zero(t, putLatenciesOf(&r, 1))
 	add(history.Put, history.Done, 1000)
 	add(history.Get, history.Refused, 100)
-	require.Equal(t, putLatencies{ms, ms, ms, 100}, putLatenciesOf(&r))
+	require.Equal(t, putLatencies{ms, ms, ms, 100}, putLatenciesOf(&r, 1))
 	add(history.Put, history.Unknown, 1)
-	require.Equal(t, putLatencies{ms, ms, load.Never, 101}, putLatenciesOf(&r))
+	require.Equal(t, putLatencies{ms, ms, load.Never, 101}, putLatenciesOf(&r, 1))
 	r.Dropped = 20
-	require.Equal(t, putLatencies{ms, load.Never, load.Never, 121}, putLatenciesOf(&r))
+	require.Equal(t, putLatencies{ms, load.Never, load.Never, 121}, putLatenciesOf(&r, 1))
+	require.Equal(t, ms, putLatenciesOf(&r, 3).p99, "only a third of the dropped operations were puts")
+	require.Equal(t, load.Never, median([]time.Duration{load.Never}))
 	require.Equal(t, "unbounded", formatLatency(float64(load.Never)))
 }
 

@@ -111,7 +111,7 @@ func kubernetes(t *testbed) experiment[kubernetesResult] {
 			if r.Nodes > 0 {
 				return ""
 			}
-			return fmt.Sprintf("%s does not carry %s Kubernetes nodes: %s",
+			return fmt.Sprintf("%s did not pass with %s Kubernetes nodes: %s",
 				r.Store, human.Thousands(r.Limit.Nodes), r.Limit.Why)
 		},
 	}
@@ -184,7 +184,9 @@ const trialRow = "%9s  %8s  %10s  %10s  %12s  %11s  %s\n"
 
 func (t *testbed) printKubernetesTrial(trial *kubeload.Result) {
 	verdict, serverCPU := "passes", "unknown"
-	if trial.Verdict != bench.Held {
+	if trial.Verdict == bench.Undecided {
+		verdict = "undecided: " + human.Clean(trial.Why)
+	} else if trial.Verdict != bench.Held {
 		verdict = "fails: " + human.Clean(trial.Why)
 	} else if trial.Failed > 0 {
 		verdict += fmt.Sprintf(", although %s failed: %s", human.Count(trial.Failed, "write"),

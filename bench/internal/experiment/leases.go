@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstepdb/lockstep/bench/internal/kubeload"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
@@ -59,10 +60,11 @@ func leases(t *testbed) experiment[leaseResult] {
 				human.Thousands(*count), *ttl, (*ttl / 3).Round(time.Millisecond), t.model.Workers)
 		},
 		columns: func(r leaseResult) []column {
+			format := kubeload.FormatLatency
 			throughput := throughputColumns(r.Alone, "with leases", r.WithLeases)
 			return slices.Concat([]column{{"", r.Store}}, throughput, []column{
-				{"leases lost", human.Thousands(r.Lost)}, {"a put while all expire", human.Span(r.ExpiryP50)},
-				{"p99", human.Span(r.ExpiryP99)}, {"p99 before", human.Span(r.BeforeP99)},
+				{"leases lost", human.Thousands(r.Lost)}, {"a put while all expire", format(r.ExpiryP50)},
+				{"p99", format(r.ExpiryP99)}, {"p99 before", format(r.BeforeP99)},
 				{"at puts/s", human.Thousands(int(r.Rate))},
 			})
 		},

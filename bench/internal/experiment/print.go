@@ -3,8 +3,10 @@ package experiment
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench"
@@ -30,10 +32,14 @@ func (t *testbed) printRun(r *bench.Result) {
 	})
 	fmt.Fprintln(t.out)
 	printTable(t.out, report.Costs(t.report.Standings), true, func(row bench.Row) []column {
-		return []column{{"", row.Figure.Name}, {"", report.Amount(row.Figure, row.Cells[0].Median)}}
+		amount := report.Amount(row.Figure, row.Cells[0].Median)
+		if strings.HasSuffix(row.Figure.Unit, "/op") {
+			amount += " per operation"
+		}
+		return []column{{"", row.Figure.Name}, {"", amount}}
 	})
-	for text, times := range r.Errors {
-		fmt.Fprintf(t.out, "%s times: %s\n", human.Thousands(times), human.Clean(text))
+	for _, text := range slices.Sorted(maps.Keys(r.Errors)) {
+		fmt.Fprintf(t.out, "%s: %s\n", human.Count(r.Errors[text], "time"), human.Clean(text))
 	}
 	for _, f := range r.Faults {
 		fmt.Fprintf(t.out, "after %v: node %d was %s\n", f.At.Round(time.Millisecond), f.Node, f.What)
@@ -43,12 +49,15 @@ func (t *testbed) printRun(r *bench.Result) {
 // comparisonColumns are the metrics that `bench compare` prints. The HTML report has all metrics.
 var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' CPU"}
 
-// printComparison prints the results of `bench compare`: the winner, and then a line for each
-// store or client protocol.
-func (t *testbed) printComparison() {
-	t.printWinner()
-	t.printEtcdRatios()
-	fmt.Fprintf(t.out, "\n%s\n%s, %d rounds\n\n",
+// printComparison prints the results of `bench compare`: the winner, if the results are valid, and
+// then a line for each store or client protocol.
+func (t *testbed) printComparison(valid bool) {
+	if valid {
+		t.printWinner()
+		t.printEtcdRatios()
+		fmt.Fprintln(t.out)
+	}
+	fmt.Fprintf(t.out, "%s\n%s, %d rounds\n\n",
 		t.report.Load(), report.Arrival(t.model), len(t.report.Standings[0].Runs))
 	t.printRows(slices.DeleteFunc(bench.Table(t.report.Standings), func(r bench.Row) bool {
 		return !slices.Contains(comparisonColumns, r.Figure.Name)
@@ -85,10 +94,13 @@ func (t *testbed) printWinner() {
 		return
 	}
 	c, verdict := bench.RowOf(f, []bench.Summary{ranked[1], ranked[0]}).Cells[1], "winner"
-	if !c.Differs() {
+	if !c.Differs() || isFailed(c) {
 		verdict = "no clear winner"
 	}
-	fmt.Fprintf(t.out, "%s: %s, %s that of %s\n", verdict, best, report.Ratio(c), ranked[1].Name)
+	if c.Ratio > 0 {
+		best += fmt.Sprintf(", %s that of %s", report.Ratio(c), ranked[1].Name)
+	}
+	fmt.Fprintf(t.out, "%s: %s\n", verdict, best)
 }
 
 // printEtcdRatios compares Lockstep with etcd where both were called through etcd's API.
@@ -96,8 +108,10 @@ func (t *testbed) printEtcdRatios() {
 	f := bench.Primary(&t.model)
 	for _, ours := range t.measured(func(s driver.Server) bool { return s == driver.LockstepEtcd }) {
 		for _, etcd := range t.measured(func(s driver.Server) bool { return s == driver.Etcd }) {
-			fmt.Fprintf(t.out, "through etcd's API: %s has %s the %s of %s\n",
-				ours.Name, report.Ratio(bench.RowOf(f, []bench.Summary{etcd, ours}).Cells[1]), f.Name, etcd.Name)
+			if c := bench.RowOf(f, []bench.Summary{etcd, ours}).Cells[1]; c.Ratio > 0 {
+				fmt.Fprintf(t.out, "through etcd's API: %s has %s the %s of %s\n",
+					ours.Name, report.Ratio(c), f.Name, etcd.Name)
+			}
 		}
 	}
 }
@@ -132,9 +146,12 @@ func (t *testbed) printRows(rows []bench.Row) {
 }
 
 // printSweep prints the result of `bench sweep`, and then a line for each rate that was tried.
-func (t *testbed) printSweep(level bench.Level, f bench.Found) {
-	t.printBest(f)
-	fmt.Fprintf(t.out, "\n%s: %s\nhighest rate with p99 <= %v for each kind of operation, "+
+func (t *testbed) printSweep(level bench.Level, f bench.Found, valid bool) {
+	if valid || t.report.Cut != "" {
+		t.printBest(f)
+		fmt.Fprintln(t.out)
+	}
+	fmt.Fprintf(t.out, "%s: %s\nhighest rate with p99 <= %v for each kind of operation, "+
 		"failures <= %g%% and nothing dropped; latencies are those of the slowest kind\n\n%12s %10s %10s %10s\n",
 		t.subjects[0].Name, t.report.Load(), level.P99, 100*level.Failures, "rate", "p50", "p99", "p99.9")
 	for _, step := range f.Steps {

@@ -37,6 +37,7 @@ func TestAComparisonBeginsWithTheWinner(t *testing.T) {
 		verdict(0, "etcd-leader lockstep-etcd noop-grpc", slow, medium, fast))
 	require.Regexp(t, `^no clear winner: .* ~1.00× `, verdict(0, "etcd lockstep-grpc", slow, slow))
 	require.Regexp(t, `^winner: noop-grpc, `, verdict(0, "tcp-echo noop-grpc", slow, fast))
-	require.Regexp(t, `^winner: etcd, with a p99 of 1(\.\d+)?ms, `, verdict(100, "lockstep-grpc etcd", slow, fast))
+	require.Regexp(t, `^winner: etcd, with a p99 of 1(\.\d+)?ms\n`, verdict(100, "lockstep-grpc etcd", slow, fast))
+	require.NotContains(t, verdict(100, "lockstep-etcd etcd", slow, fast), "×", "no ratio to an unbounded p99")
 	require.Equal(t, "etcd, with a throughput of 25/s\n", verdict(0, "etcd lockstep-etcd", slow, nil))
 }

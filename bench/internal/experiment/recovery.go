@@ -71,15 +71,15 @@ var timings = experiment[timing]{
 	toJSON: func(rows []timing) results { return results{Timings: rows} },
 	columns: func(r timing) []column {
 		return []column{
-			{"", r.Store}, {"", r.What}, {"rounds", fmt.Sprint(len(r.Rounds))}, {"median", human.Span(r.Median)},
-			{"worst", human.Span(r.Worst)},
+			{"", r.Store}, {"", r.What}, {"rounds", fmt.Sprint(len(r.Rounds))}, {"median", formatLatency(r.Median)},
+			{"worst", formatLatency(r.Worst)},
 		}
 	},
 	missed: func(r timing) string {
 		if r.threshold == 0 || r.Worst <= r.threshold {
 			return ""
 		}
-		return fmt.Sprintf("%s, %s: the worst was %s, above %v", r.Store, r.What, human.Span(r.Worst), r.threshold)
+		return fmt.Sprintf("%s, %s: the worst was %s, above %v", r.Store, r.What, formatLatency(r.Worst), r.threshold)
 	},
 }
 
@@ -97,6 +97,6 @@ func (t *testbed) showRounds(what string) func(int, time.Duration) {
 	t.show(what)
 	return func(round int, took time.Duration) {
 		t.line.Show(what+"round", fmt.Sprintf("%s %s: round %d of %d took %s",
-			progress.Bar(float64(round+1), float64(t.rounds)), what, round+1, t.rounds, human.Span(took)))
+			progress.Bar(float64(round+1), float64(t.rounds)), what, round+1, t.rounds, formatLatency(took)))
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
@@ -74,7 +75,7 @@ func runOnce(t *testbed) subcommand {
 			return err
 		}
 		t.report.Standings = []bench.Summary{{Name: s.Name, Runs: []*bench.Result{r}}}
-		return t.finish(ctx, nil, func() { t.printRun(r) }, limits.checkRun(r))
+		return t.finish(ctx, nil, func(bool) { t.printRun(r) }, limits.checkRun(r))
 	}}
 }
 
@@ -114,7 +115,7 @@ func sweep(t *testbed) subcommand {
 			}
 		}
 		t.report.Standings, t.report.Steps = []bench.Summary{standing}, found.Steps
-		return t.finish(ctx, aborted, func() { t.printSweep(level, found) }, limits.checkSweep(found))
+		return t.finish(ctx, aborted, func(valid bool) { t.printSweep(level, found, valid) }, limits.checkSweep(found))
 	}}
 }
 
@@ -153,26 +154,53 @@ func compare(t *testbed) subcommand {
 // finish checks the recorded histories for linearizability, writes the reports, and prints the
 // results with the function `print`. `aborted` is the error that cut the measurement short, or nil.
 // `missed` describes a performance threshold that was missed, or is empty. finish returns the most
-// serious problem: the abort, then a failed check, then the missed threshold.
+// serious problem: the abort, then a failed check, then the missed threshold. The results are valid
+// if there is neither of the first two.
 //
 // The results of an aborted measurement are as valid as those of a shorter measurement, so they are
 // reported. They are marked as partial, and neither histories nor thresholds are checked.
-func (t *testbed) finish(ctx context.Context, aborted error, print func(), missed string) (err error) {
+func (t *testbed) finish(ctx context.Context, aborted error, print func(valid bool), missed string) (err error) {
+	_ = t.disconnect() // the clients may hold all file descriptors; an error does not affect results
 	var failedCheck error
 	if t.report.Cut = abortReason(aborted); aborted == nil {
 		if failedCheck, err = t.checkHistories(ctx); err != nil {
 			return err
 		}
 	}
+	failedCheck = cmp.Or(failedCheck, t.checkRuns())
+	problem := cmp.Or(aborted, failedCheck, t.thresholdError(missed))
+	t.report.Problem = abortReason(errors.Unwrap(problem)) // without the hint
 	err = errors.Join(rundir.WriteFile(filepath.Join(t.dir, pageName), t.report.HTML),
 		rundir.WriteFile(filepath.Join(t.dir, jsonName), t.report.JSON),
 		rundir.WriteFile(filepath.Join(t.dir, gobenchName), t.report.GoBench))
 	if err == nil && t.json {
 		err = t.report.JSON(t.out)
 	} else if err == nil {
-		t.printProblem(cmp.Or(aborted, failedCheck, t.thresholdError(missed)))
-		print()
+		t.printProblem(problem)
+		print(aborted == nil && failedCheck == nil)
 		t.printFooter()
 	}
-	return cmp.Or(errors.Join(aborted, err), failedCheck, t.thresholdError(missed))
+	return cmp.Or(errors.Join(aborted, err), problem)
+}
+
+// checkRuns returns an error if a store has missed keys in any run, or if the generator could not
+// send the load of a run on which the result rests.
+func (t *testbed) checkRuns() (err error) {
+	for _, step := range t.report.Steps {
+		err = cmp.Or(err, t.missingError(t.subjects[0].Name, step.Result))
+	}
+	for _, s := range t.report.Standings {
+		for _, r := range s.Runs {
+			err = cmp.Or(err, t.missingError(s.Name, r),
+				exit.Wrap(exit.Undecided, "raise `ulimit -n`, or lower --workers or --in-flight",
+					errorIf(r.Unsent > 0, "the load generator ran out of sockets for %s", s.Name)))
+		}
+	}
+	return err
+}
+
+// missingError returns an error if reads of a run did not find preloaded keys.
+func (t *testbed) missingError(store string, r *bench.Result) error {
+	return exit.Wrap(exit.Threshold, "see "+t.dir, errorIf(r.Missing > 0,
+		"%s of %s did not find keys that were written before the run", human.Count(r.Missing, "read"), store))
 }

@@ -358,7 +358,7 @@ func (r *sizeRun) measurePuts(ctx context.Context, s *sizeStep, done func() bool
 	case running.Err() == nil || ctx.Err() != nil:
 		return err
 	}
-	puts := putLatenciesOf(result)
+	puts := putLatenciesOf(result, 1)
 	s.Took, s.P99, s.Max, s.Failed = time.Since(began), puts.p99, puts.max, puts.failed
 	return nil
 }

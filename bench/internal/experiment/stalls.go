@@ -127,10 +127,13 @@ func (r *stallResult) addRun(ctx context.Context, t *testbed, s *subject, d benc
 			t.line.Show(what+"wait", fmt.Sprintf("%s: waiting up to %v for the operation to end", what, limit))
 		})
 	}
+	if err == nil {
+		err = t.missingError(s.Name, run)
+	}
 	if err != nil {
 		return err
 	}
-	puts := putLatenciesOf(run.Result)
+	puts := putLatenciesOf(run.Result, int(s.Steps()))
 	r.P50 = append(r.P50, float64(puts.p50))
 	r.P99 = append(r.P99, float64(puts.p99))
 	r.Max = append(r.Max, float64(puts.max))

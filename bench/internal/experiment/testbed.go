@@ -154,12 +154,19 @@ func (t *testbed) thresholdError(missed string) error {
 	return exit.Wrap(exit.Threshold, "see "+t.dir, errorIf(missed != "", "%s", missed))
 }
 
-// close disconnects the clients and stops the stores.
-func (t *testbed) close() (err error) {
-	t.line.Clear()
+// disconnect closes the clients. A second call does nothing.
+func (t *testbed) disconnect() (err error) {
 	for _, c := range t.clients {
 		err = errors.Join(err, c.Close())
 	}
+	t.clients = nil
+	return err
+}
+
+// close disconnects the clients and stops the stores.
+func (t *testbed) close() error {
+	t.line.Clear()
+	err := t.disconnect()
 	for _, h := range t.histories {
 		err = errors.Join(err, h.recorder.Close(), h.file.Close())
 	}

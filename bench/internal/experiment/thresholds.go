@@ -47,6 +47,9 @@ func (t *thresholds) checkRun(r *bench.Result) string {
 // objective, or only a rate below t.ThroughputMin. Otherwise it returns "".
 func (t *thresholds) checkSweep(f bench.Found) string {
 	switch {
+	case f.AtLeast && (f.Rate == 0 || f.Rate < t.ThroughputMin):
+		return fmt.Sprintf("the load generator is too slow here to show that more than %s/s meet the bounds",
+			human.Thousands(int(f.Rate)))
 	case f.Rate == 0:
 		return "no rate meets the bounds of --p99 and --failures"
 	case f.Rate < t.ThroughputMin:
@@ -55,6 +58,9 @@ func (t *thresholds) checkSweep(f bench.Found) string {
 	}
 	return ""
 }
+
+// isFailed reports whether a cell of the primary figure has no throughput, or an unbounded p99.
+func isFailed(c bench.Cell) bool { return c.Median == 0 || c.Median > float64(load.LengthMax) }
 
 // checkComparison returns a message about the first store that is significantly slower than the
 // baseline, all[0], by more than the fraction t.SlowerMax. It returns "" if there is no such store,
@@ -70,10 +76,12 @@ func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string
 	}
 	for i, c := range row.Cells {
 		switch {
+		case i > 0 && isFailed(c) && (isFailed(first) || !c.Differs()):
+			return fmt.Sprintf("too few operations of %s were done to compare its %s", all[i].Name, row.Figure.Name)
 		case !c.Differs():
-		case row.Figure.Higher && c.Ratio < 1-t.SlowerMax:
+		case row.Figure.Higher && c.Median < first.Median*(1-t.SlowerMax):
 			return fmt.Sprintf("%s did %.0f%% fewer operations than %s", all[i].Name, 100*(1-c.Ratio), all[0].Name)
-		case !row.Figure.Higher && c.Ratio > 1+t.SlowerMax:
+		case !row.Figure.Higher && c.Median > first.Median*(1+t.SlowerMax):
 			return fmt.Sprintf("p99 of %s was %s, that of %s %s",
 				all[i].Name, formatP99(c.Median), all[0].Name, formatP99(first.Median))
 		}

@@ -76,7 +76,8 @@ func TestThresholds(t *testing.T) {
 func TestTheRateOfASweep(t *testing.T) {
 	bound := thresholds{ThroughputMin: 500}
 	require.Empty(t, bound.checkSweep(bench.Found{Rate: 500}))
-	require.Contains(t, bound.checkSweep(bench.Found{Rate: 499, AtLeast: true}), "499/s, below 500")
+	require.Contains(t, bound.checkSweep(bench.Found{Rate: 499}), "499/s, below 500")
+	require.Contains(t, bound.checkSweep(bench.Found{Rate: 499, AtLeast: true}), "generator is too slow")
 	require.Contains(t, (&thresholds{}).checkSweep(bench.Found{}), "no rate meets the bounds", "also without a bound")
 }
 
@@ -109,6 +110,11 @@ func TestSlower(t *testing.T) {
 		got := bound.checkComparison(&open, []bench.Summary{first, c.other})
 		require.Equal(t, c.want == "", got == "", got)
 		require.Contains(t, got, c.want)
+	}
+	dead := standing("dead", ms, 100, 100)
+	for _, m := range []*bench.Model{&open, {}} {
+		require.Empty(t, bound.checkComparison(m, []bench.Summary{dead, first}))
+		require.Contains(t, bound.checkComparison(m, []bench.Summary{dead, dead}), "too few operations of dead")
 	}
 	all := []bench.Summary{first, standing("half", 95*ms, 0, 5)}
 	require.Contains(t, bound.checkComparison(&bench.Model{}, all), "half did 50% fewer operations than first",

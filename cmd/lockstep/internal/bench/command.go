@@ -31,7 +31,8 @@ A SUBJECT is a way to use a store: [NAME=]DRIVER[@WHERE]. Without WHERE the comm
 running store, or what starts one: another lockstep binary, or the command for a node of another store, as for ` + "`lockstep chaos`" + `.
 A running store keeps the keys that are written. They are new, with a prefix that is printed first.
 
-Exit codes: 0 complete; 1 a store did not start, a node exited, or --check found a violation; 2 interrupted; 3 a bound was missed.
+Exit codes: 0 complete; 1 a store did not start, a node exited, or --check found a violation; 2 interrupted, or the load generator ran out
+of sockets; 3 a bound was missed, or reads did not find keys that were written before the run.
 
 Drivers:
 ` + driversAndWorkloads(),
@@ -121,7 +122,8 @@ It exits with code 3 if a store is slower than the first by more than --slower-m
 		Short: "Measure write downtime when the leader stops or is killed",
 		Args:  cli.Args(0, -1),
 		Long: `Stop the leader of each store under load, first gracefully and then by kill -9, and measure the longest time between two acknowledged
-writes; 500 begin each second. The node restarts after 2 s, and the next round begins when all nodes serve.
+writes; 500 begin each second. The node restarts after 2 s, and the next round begins when all nodes serve. A round is "unbounded" if
+writes have not resumed by its end, 4 s after the fault.
 
 It exits with code 3 if the worst round is above --stop-max or --kill-max.`,
 		Example: `  lockstep bench failover
