@@ -171,7 +171,8 @@ type Spot struct {
 	Offset int64
 }
 
-// Client is a connection to the store. It is safe for concurrent use.
+// Client is a connection to the store. It is safe for concurrent use. If it has a method
+// AwaitReady(context.Context) error, the workload calls that before it sends an operation.
 type Client interface {
 	// Do executes a Get, Put or Delete, and returns its result in the form that
 	// linearizability.Recorder.Return takes. at is the position in the cluster, from 1, of the node

@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,7 +59,8 @@ type Injected struct {
 	// healing and the recovery. Recovery is that time.
 	Judged   bool
 	Recovery time.Duration
-	// AtLeast is a lower bound on the recovery time, if the next fault began before the recovery.
+	// AtLeast is a lower bound on the recovery time, if the next fault began before the recovery,
+	// or if the cluster did not recover in time.
 	AtLeast time.Duration
 	// Replacement is how long a node that had lost its data took to replace itself, or 0.
 	// Interrupted is true if the new member or the leader was killed meanwhile.
@@ -218,7 +220,7 @@ func (j *Injector) healAndAwaitRecovery(ctx context.Context, i *Injected, err er
 		i.NotRun = err.Error()
 	}
 	j.active--
-	alone, begins := j.active == 0, j.begunCount
+	alone, begins, known := j.active == 0, j.begunCount, len(j.all)
 	j.o.Ended(i)
 	j.mu.Unlock()
 	if !alone || ctx.Err() != nil {
@@ -230,12 +232,18 @@ func (j *Injector) healAndAwaitRecovery(ctx context.Context, i *Injected, err er
 	switch {
 	case ctx.Err() != nil:
 	case at == 0:
+		// The time after the next fault's start may be that fault's doing.
 		i.AtLeast = j.o.Now() - i.To
-	case j.begunCount == begins:
-		i.Judged, i.Recovery = true, at-i.To
-		if err != nil {
-			i.Err = err
+		for _, next := range j.all[known:] {
+			if next.NotRun == "" {
+				i.AtLeast = min(i.AtLeast, max(0, next.From-i.To))
+			}
 		}
+	case j.begunCount != begins:
+	case err != nil:
+		i.AtLeast, i.Err = at-i.To, cmp.Or(i.Err, err)
+	default:
+		i.Judged, i.Recovery = true, at-i.To
 	}
 }
 

@@ -77,10 +77,10 @@ func (d *drawing) buckets() []workload.Bucket {
 }
 
 // downsample merges adjacent buckets so that at most pointsMax remain. step is the duration of a
-// merged bucket.
+// merged bucket. An incomplete last one is left out, since it would look like a drop in throughput.
 func downsample(all []workload.Bucket) (few []workload.Bucket, step time.Duration) {
 	per := max(1, (len(all)+pointsMax-1)/pointsMax)
-	for chunk := range slices.Chunk(all, per) {
+	for chunk := range slices.Chunk(all[:len(all)/per*per], per) {
 		var b workload.Bucket
 		for _, bucket := range chunk {
 			b.Merge(&bucket)

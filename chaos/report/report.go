@@ -79,7 +79,7 @@ func HTML(w io.Writer, r *run.Result) error { return pages.Write(w, viewOf(r)) }
 
 // verdictStyles maps each verdict to its colour and icon on the page.
 var verdictStyles = map[run.Verdict]page.Standing{
-	run.Passed: page.Good, run.Failed: page.Bad, run.NotChecked: page.Open,
+	run.Passed: page.Good, run.Failed: page.Bad, run.NotChecked: page.Open, run.TooSlow: page.Bad,
 }
 
 func viewOf(r *run.Result) view {
@@ -124,17 +124,20 @@ func historyVerdict(r *run.Result) string {
 func factsOf(r *run.Result) []fact {
 	l := &r.Load.Total.Latencies
 	throughput := human.Thousands(int(r.Calm())) + "/s"
+	if r.Calm() == 0 {
+		throughput = "none measured"
+	}
 	if r.Options.Rate > 0 {
 		throughput += " (target " + human.Thousands(r.Options.Rate) + "/s)"
 	}
 	facts := []fact{
 		{"throughput between faults", throughput},
-		{"latency: median, p99, p99.9", fmt.Sprintf("%s, %s, %s",
+		{"latency if acknowledged: median, p99, p99.9", fmt.Sprintf("at most %s, %s, %s",
 			formatDuration(l.Quantile(.5)), formatDuration(l.Quantile(.99)), formatDuration(l.Quantile(.999)))},
 		{"longest time without a write", formatDuration(r.Load.Longest.Length()) + " at " +
 			formatSeconds(r.Load.Longest.From)},
-		{"longest recovery", formatDuration(r.WorstRecovery())},
-		{"concurrent on one key", human.Thousands(r.Contended) + " operations"},
+		{"longest recovery", run.DescribeRecovery(r.Kinds()...)},
+		{"concurrent on one key", "at least " + human.Thousands(r.Contended) + " operations"},
 		{"verification at the end", human.Thousands(r.KeysRead) + " reads"},
 		{"checked", fmt.Sprintf("%s of %s operations on %s keys in %s", human.Thousands(r.Check.Checked),
 			human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), formatDuration(r.CheckTook))},
@@ -159,6 +162,8 @@ func rowOf(r *run.Result, i *faults.Injected) faultRow {
 		row.For, row.Remark = "", "not run: "+i.NotRun
 	case i.Judged:
 		row.Recovery = formatDuration(i.Recovery)
+	case i.AtLeast > 0:
+		row.Recovery = "at least " + formatDuration(i.AtLeast)
 	default:
 		row.Recovery = "not measured"
 	}

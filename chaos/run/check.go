@@ -114,35 +114,51 @@ func readHistory(dir string) (*history.History, error) {
 // little, for example if no write succeeded or no fault was injected.
 func (r *run) conclude() {
 	res := r.result
-	unchecked := func(format string, args ...any) {
-		res.Unchecked = append(res.Unchecked, fmt.Sprintf(format, args...))
-	}
 	switch res.Check.Verdict {
 	case verdict.Violation:
 		res.Failures = append(res.Failures, "the history is not linearizable: "+firstSentence(&res.Check))
 	case verdict.Undecided:
-		unchecked("the check of the history is undecided: %s", undecidedReason(&res.Check))
+		r.unchecked("the check of the history is undecided: %s", undecidedReason(&res.Check))
 	}
 	if r.load != nil && errors.Is(r.load.Trouble(), driver.ErrBroken) {
-		unchecked("%v", r.load.Trouble())
+		r.unchecked("%v", r.load.Trouble())
 	}
-	written := slices.ContainsFunc(res.History.Operations, func(o history.Operation) bool {
-		return o.Writes() && o.Outcome == history.Done
-	})
+	firstWrite, lastRead := int64(history.Forever), int64(-1)
+	for i := range res.History.Operations {
+		switch o := &res.History.Operations[i]; {
+		case o.Outcome != history.Done:
+		case o.Writes():
+			firstWrite = min(firstWrite, o.Return)
+		case o.Kind == history.Get && !o.Stale:
+			lastRead = o.Invoke
+		}
+	}
+	lastFault, healed := int64(history.Forever), int64(0)
+	for _, m := range res.History.Marks {
+		if m.Kind == history.Fault {
+			lastFault, healed = m.From, max(healed, m.To)
+		}
+	}
 	switch {
 	case len(res.History.Operations) == 0:
-		unchecked("the history is empty")
-	case !written:
-		unchecked("no write was acknowledged%s", r.clientErrorSuffix())
+		r.unchecked("the history is empty")
+	case firstWrite == history.Forever:
+		r.unchecked("no write was acknowledged%s", r.clientErrorSuffix())
+	case firstWrite > lastFault:
+		r.unchecked("no write was acknowledged before the last fault%s", r.clientErrorSuffix())
 	case res.Contended == 0:
-		unchecked("no two operations on one key overlapped")
+		r.unchecked("no two operations on one key overlapped")
+	case lastRead < healed:
+		r.unchecked("no read succeeded after the faults")
+	case r.o.RecoveryMax > 0 && len(res.Faults) > 0 && res.WorstRecovery() == 0:
+		r.unchecked("no recovery was measured, so its limit was not tested")
 	}
 	if res.History.Origin.Torn {
-		unchecked("the history is cut short")
+		r.unchecked("the history is cut short")
 	}
 	wasInjected := func(i *faults.Injected) bool { return i.NotRun == "" }
 	if len(r.o.Plan.Faults) > 0 && !slices.ContainsFunc(res.Faults, wasInjected) {
-		unchecked("none of the %d faults was injected", len(r.o.Plan.Faults))
+		r.unchecked("none of the %d faults was injected", len(r.o.Plan.Faults))
 	}
 }
 
@@ -160,7 +176,8 @@ func firstSentence(v *verdict.Result) string {
 	}
 	for _, k := range v.Keys {
 		if k.Contradiction != nil {
-			return fmt.Sprintf("on key %s, %s", k.Key, k.Contradiction.Sentence)
+			prefix := "on key " + history.Text(k.Key) + ", " // most sentences already have it
+			return prefix + strings.TrimPrefix(k.Contradiction.Sentence, prefix)
 		}
 	}
 	return "see the report"

@@ -3,7 +3,9 @@ package run
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	"github.com/lockstepdb/lockstep/chaos/faults"
@@ -80,6 +82,14 @@ func TestWhatShowsNothingIsNotChecked(t *testing.T) {
 				_ = rec.Return(a, history.Operation{Outcome: history.Done})
 			}
 		}},
+		"no write was acknowledged before the last fault": {&faults.Plan{}, nil, func(rec *linearizability.Recorder) {
+			crash(rec)
+			contend(rec)
+		}},
+		"no read succeeded after the faults": {&faults.Plan{}, nil, func(rec *linearizability.Recorder) {
+			contend(rec)
+			crash(rec)
+		}},
 		"none of the 1 faults was injected": {one,
 			[]*faults.Injected{{Fault: one.Faults[0], NotRun: "real processes can't suffer it"}}, contend},
 	} {
@@ -103,7 +113,7 @@ func TestAViolationFails(t *testing.T) {
 		_ = rec.Return(c, history.Operation{Outcome: history.Done, Observed: history.Of("nobody wrote this")})
 	})
 	require.Equal(t, Failed, r.Verdict())
-	require.Contains(t, r.Failures[0], "on key k")
+	require.Equal(t, 1, strings.Count(r.Failures[0], "on key k"), r.Failures[0])
 }
 
 // A failure takes precedence over an inconclusive check.
@@ -131,4 +141,32 @@ func TestWhatIsContended(t *testing.T) {
 	require.Zero(t, countContended(&history.History{
 		Operations: []history.Operation{unknown, operation(2, history.Put, 5, 9)},
 	}), "a write without an answer is no load")
+}
+
+// crash records a fault, at times that differ from those of all operations.
+func crash(rec *linearizability.Recorder) {
+	time.Sleep(time.Millisecond)
+	rec.End(rec.Fault("n1", "crash"))
+	time.Sleep(time.Millisecond)
+}
+
+func TestOneFaultBetweenAWriteAndAReadIsEvidence(t *testing.T) {
+	r := analyzeHistory(t, &faults.Plan{}, nil, func(rec *linearizability.Recorder) {
+		for range 2 {
+			crash(rec)
+			contend(rec)
+		}
+	})
+	require.Equal(t, Passed, r.Verdict(), "%v %v", r.Failures, r.Unchecked)
+}
+
+func TestAnUnfinishedRecoveryIsALowerBound(t *testing.T) {
+	finished := &faults.Injected{Judged: true, Recovery: time.Second + 1}
+	for want, all := range map[string][]*faults.Injected{
+		"not measured":                                {{}, {NotRun: "unsupported", Judged: true, Recovery: time.Second}},
+		"at least 2s (unfinished)":                    {finished, {AtLeast: 2 * time.Second}},
+		"within 1.001s, measured after 1 of 2 faults": {finished, {AtLeast: time.Second}},
+	} {
+		require.Equal(t, want, DescribeRecovery((&Result{Faults: all}).Kinds()...))
+	}
 }

@@ -37,7 +37,7 @@ func (r *run) concludeCoordination() {
 			r.fail("%s: %s", row.Name, v)
 		}
 		if row.Verdict == coordination.NotChecked {
-			r.result.Unchecked = append(r.result.Unchecked, row.Name+": "+row.Reason)
+			r.unchecked("%s: %s", row.Name, row.Reason)
 		}
 	}
 }

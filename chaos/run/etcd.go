@@ -35,8 +35,7 @@ func (r *run) checkAsEtcd(persisted map[int]uint64) error {
 	case verdict.Violation:
 		r.fail("the history in etcd's format is not linearizable: %s", firstSentence(&checked))
 	case verdict.Undecided:
-		r.result.Unchecked = append(r.result.Unchecked,
-			"the check of the history in etcd's format is undecided: "+undecidedReason(&checked))
+		r.unchecked("the check of the history in etcd's format is undecided: %s", undecidedReason(&checked))
 	}
 	return nil
 }

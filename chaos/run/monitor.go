@@ -84,7 +84,7 @@ func (r *run) reportProgress() {
 func (r *run) sampleMetrics(ctx context.Context) {
 	f, err := os.Create(filepath.Join(r.o.Dir, samplesName))
 	if err != nil {
-		r.fail("metrics: %v", err)
+		r.unchecked("metrics: %v", err)
 		return
 	}
 	defer f.Close()

@@ -24,7 +24,7 @@ func (r *Result) Replacements() Replacements {
 		if i.Replacement > 0 {
 			times = append(times, i.Replacement)
 		}
-		if i.Interrupted {
+		if i.Replacement > 0 && i.Interrupted {
 			s.Interrupted++
 		}
 	}

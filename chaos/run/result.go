@@ -40,10 +40,14 @@ const (
 	Passed
 	// Failed means that a guarantee was violated.
 	Failed
+	// TooSlow means that all checks passed, but a recovery exceeded Options.RecoveryMax.
+	TooSlow
 )
 
 // String returns the verdict's name.
-func (v Verdict) String() string { return [...]string{"not checked", "passed", "failed"}[v] }
+func (v Verdict) String() string {
+	return [...]string{"not checked", "passed", "failed", "too slow"}[v]
+}
 
 // Result is the outcome of a run.
 type Result struct {
@@ -64,7 +68,7 @@ type Result struct {
 	History   *history.History
 	Check     verdict.Result
 	CheckTook time.Duration
-	Contended int // operations that overlapped another operation on their key
+	Contended int // operations that began during a conflicting operation on their key
 	KeysRead  int // number of final reads
 
 	Coordination coordination.Report
@@ -82,6 +86,8 @@ func (r *Result) Verdict() Verdict {
 		return Failed
 	case len(r.Unchecked) > 0:
 		return NotChecked
+	case r.Options.RecoveryMax > 0 && r.WorstRecovery() > r.Options.RecoveryMax:
+		return TooSlow
 	}
 	return Passed
 }

@@ -23,11 +23,13 @@ import (
 const (
 	// formTimeout bounds the time until a new cluster serves.
 	formTimeout = 60 * time.Second
+	// firstPutTimeout is how long the fault plan waits for the store to acknowledge a put.
+	firstPutTimeout = 10 * time.Second
 	// healTimeout bounds the recovery after each fault, and the recovery of all nodes at the end.
 	healTimeout = 30 * time.Second
 	// settleTime is how long the workload continues after the last fault.
 	settleTime = 2 * time.Second
-	// verifyTimeout bounds the final reads.
+	// verifyTimeout bounds each wait before and after the final reads.
 	verifyTimeout = 60 * time.Second
 	// restartPause is how long a node stays down after an unexpected exit.
 	restartPause = time.Second
@@ -43,6 +45,8 @@ const (
 	// counted.
 	idleTime = time.Second
 )
+
+var errNoRecovery = fmt.Errorf("no recovery within %v", healTimeout)
 
 // Options configures Run.
 type Options struct {
@@ -70,6 +74,8 @@ type Options struct {
 	// Targets are the client addresses of a cluster that is already running, and Containers
 	// optionally the names of its nodes' Docker containers, in the same order.
 	Targets, Containers []string
+	// RecoveryMax, if not 0, is the longest recovery with which a run passes.
+	RecoveryMax time.Duration
 	// Progress is called a few times per second, never concurrently. It may be nil.
 	Progress func(Progress)
 }
@@ -117,7 +123,7 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	err = errors.Join(err, r.recorder.Close(), file.Close())
 	if err == nil {
 		if ctx.Err() != nil {
-			r.result.Unchecked = append(r.result.Unchecked, "the run was cut short")
+			r.unchecked("the run was cut short")
 		}
 		err = r.analyze()
 	}
@@ -152,6 +158,7 @@ type run struct {
 	progressMu   sync.Mutex // serializes the calls of Options.Progress
 
 	coordination *coordination.Load // nil if that workload is skipped
+	healErr      error              // set if the harness could not heal a fault
 
 	mu     sync.Mutex
 	phase  string
@@ -166,6 +173,31 @@ func (r *run) fail(format string, args ...any) {
 	if len(r.result.Failures) < failuresMax {
 		r.result.Failures = append(r.result.Failures, fmt.Sprintf(format, args...))
 	}
+}
+
+// unchecked records a reason why the run is inconclusive.
+func (r *run) unchecked(format string, args ...any) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.result.Unchecked = append(r.result.Unchecked, fmt.Sprintf(format, args...))
+}
+
+// failLiveness records that the store did not serve in time, unless err is nil or the run was
+// interrupted. If the driver or the harness has failed, the run is only inconclusive.
+func (r *run) failLiveness(ctx context.Context, err error) {
+	if err == nil || ctx.Err() != nil {
+		return
+	}
+	causes := errors.Join(err, r.load.Trouble())
+	for slot := 1; slot <= r.cluster.Nodes(); slot++ {
+		_, stateErr := r.cluster.State(ctx, slot)
+		causes = errors.Join(causes, stateErr)
+	}
+	if r.healErr != nil || errors.Is(causes, driver.ErrBroken) {
+		r.unchecked("after an error of the driver or the harness: %v", err)
+		return
+	}
+	r.fail("%v", err)
 }
 
 func (r *run) setPhase(name string) {
@@ -237,19 +269,26 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	if err := r.startCoordination(ctx); err != nil {
 		return err
 	}
-	// The timeline restarts here, so that the cluster's start-up does not count as an outage.
-	r.timeline = workload.NewTimeline()
-	r.load, err = workload.Start(workload.Options{Driver: r.o.Driver, Addresses: r.cluster.Addresses(),
+	r.setPhase("waiting for the clients")
+	r.load, err = workload.StartContext(ctx, workload.Options{Driver: r.o.Driver, Addresses: r.cluster.Addresses(),
 		Recorder: r.recorder, Timeline: r.timeline, Seed: r.o.Plan.Seed, Clients: r.o.Clients, Rate: r.o.Rate,
 		Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.keyPrefix(), OpenWay: r.o.OpenWay})
 	if err != nil {
 		r.finishCoordination()
+		if ctx.Err() != nil || errors.Is(err, driver.ErrBroken) {
+			r.unchecked("the clients did not start: %v", err)
+			return nil
+		}
 		return err
 	}
 	r.monitors.Go(func() { r.watchLeader(watch) })
 	r.monitors.Go(func() { r.sampleMetrics(watch) })
 	if simulated {
 		simulation.StartClients()
+	}
+	// A fault can't lose data that the store does not have yet.
+	for !r.load.HasStored() && r.timeline.Now() < firstPutTimeout && ctx.Err() == nil {
+		wait.For(ctx, pollInterval)
 	}
 	r.runNemesis(ctx)
 	r.setPhase("healing")
@@ -301,8 +340,18 @@ func (r *run) runNemesis(ctx context.Context) {
 	r.result.Faults = r.injector.All()
 	r.result.HealedAt = r.timeline.Now()
 	for _, i := range r.result.Faults {
-		if i.Err != nil {
-			r.fail("%s at %.1f s: %v", i.Text(), i.From.Seconds(), i.Err)
+		if i.Err == nil {
+			continue
+		}
+		err := fmt.Errorf("%s at %.1f s: %w", i.Text(), (r.began + i.From).Seconds(), i.Err)
+		switch {
+		case errors.As(err, new(*faults.Broken)):
+			r.fail("%v", err)
+		case errors.Is(err, errNoRecovery): // it preceded any interruption
+			r.failLiveness(context.WithoutCancel(ctx), err)
+		default:
+			r.healErr = err
+			r.unchecked("%v", err)
 		}
 	}
 }
@@ -344,7 +393,7 @@ func (r *run) awaitRecovery(ctx context.Context, healed time.Duration) (time.Dur
 			return max(wrote, r.timeline.Now()-r.began), nil
 		}
 		if !wait.For(limit, pollInterval) {
-			return r.timeline.Now() - r.began, fmt.Errorf("no recovery within %v", healTimeout)
+			return r.timeline.Now() - r.began, errNoRecovery
 		}
 		if r.injector.Active() > 0 {
 			return 0, nil // another fault has begun, so the recovery is not measured
@@ -367,9 +416,7 @@ func (r *run) awaitHealed(ctx context.Context) {
 	}
 	limit, cancel := context.WithTimeout(ctx, healTimeout)
 	defer cancel()
-	if err := r.cluster.Await(limit, "after the last fault", r.cluster.AllReady); err != nil && ctx.Err() == nil {
-		r.fail("%v", err)
-	}
+	r.failLiveness(ctx, r.cluster.Await(limit, "after the last fault", r.cluster.AllReady))
 	wait.For(ctx, settleTime)
 }
 
@@ -380,17 +427,15 @@ func (r *run) finalReads(ctx context.Context) {
 	limit, cancel := context.WithTimeout(ctx, verifyTimeout)
 	defer cancel()
 	err := r.cluster.Await(limit, "all nodes at one index", r.isConverged)
-	if err != nil && ctx.Err() == nil {
-		r.fail("%v", err)
-	}
+	r.failLiveness(ctx, err)
 	if err := r.injector.VerifyMemberIDs(); err != nil {
 		r.fail("%v", err)
 	}
-	r.result.KeysRead, err = r.load.Verify(limit)
-	if err != nil && ctx.Err() == nil {
-		r.fail("%v", err)
-	}
+	r.result.KeysRead, err = r.load.Verify(ctx)
+	r.failLiveness(ctx, err)
 	if r.cluster.Foreign() {
+		limit, cancel := context.WithTimeout(ctx, verifyTimeout)
+		defer cancel()
 		r.load.Clean(limit)
 	}
 }

@@ -54,7 +54,7 @@ type Slowdown struct {
 	AllNodes ClientSlowdown `json:"all_nodes"`
 }
 
-// Slowdown returns nil unless the run had the open model and injected a fault.
+// Slowdown returns nil unless the run had the open model and injected a fault after a healthy time.
 func (r *Result) Slowdown() *Slowdown {
 	first := slices.IndexFunc(r.Faults, func(i *faults.Injected) bool { return i.NotRun == "" })
 	if first < 0 || len(r.Timings) == 0 {
@@ -66,6 +66,9 @@ func (r *Result) Slowdown() *Slowdown {
 	// Operations that the fault's start catches in flight were not healthy.
 	healthy := slices.DeleteFunc(slices.Clone(r.Timings), func(t workload.Timing) bool { return t.At+t.Took >= from })
 	s.Healthy = percentiles(healthy, min(warmUp, from/2), from)
+	if s.Healthy.Operations == 0 {
+		return nil
+	}
 	measure := func(includes func(node int) bool) (c ClientSlowdown) {
 		timings := slices.DeleteFunc(slices.Clone(r.Timings), func(t workload.Timing) bool { return !includes(t.Node) })
 		c.P99 = percentiles(timings, from+s.After, to)

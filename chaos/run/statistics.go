@@ -2,11 +2,13 @@ package run
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/workload"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
 // Kind summarizes the faults of one kind.
@@ -18,6 +20,8 @@ type Kind struct {
 	// Judged is the number of faults whose recovery time was measured.
 	Judged int           `json:"judged"`
 	Worst  time.Duration `json:"worst_recovery_ns"`
+	// AtLeast is the longest recovery that did not finish before the next fault or the timeout.
+	AtLeast time.Duration `json:"unfinished_recovery_ns,omitempty"`
 }
 
 // Kinds summarizes the faults by kind, with the most frequently injected kind first.
@@ -34,6 +38,7 @@ func (r *Result) Kinds() []Kind {
 			continue
 		}
 		k.Injected++
+		k.AtLeast = max(k.AtLeast, i.AtLeast)
 		if i.Judged {
 			k.Judged, k.Worst = k.Judged+1, max(k.Worst, i.Recovery)
 		}
@@ -51,9 +56,29 @@ func (r *Result) Kinds() []Kind {
 func (r *Result) WorstRecovery() time.Duration {
 	worst := time.Duration(0)
 	for _, i := range r.Faults {
-		worst = max(worst, i.Recovery, i.AtLeast)
+		if i.NotRun == "" {
+			worst = max(worst, i.Recovery, i.AtLeast)
+		}
 	}
 	return worst
+}
+
+// DescribeRecovery states the longest recovery from faults of the given kinds. It says "within"
+// only of the recoveries that finished.
+func DescribeRecovery(kinds ...Kind) string {
+	var all Kind
+	for _, k := range kinds {
+		all.Injected, all.Judged = all.Injected+k.Injected, all.Judged+k.Judged
+		all.Worst, all.AtLeast = max(all.Worst, k.Worst), max(all.AtLeast, k.AtLeast)
+	}
+	switch {
+	case all.AtLeast > all.Worst:
+		return fmt.Sprintf("at least %v (unfinished)", all.AtLeast.Truncate(time.Millisecond))
+	case all.Judged == 0:
+		return "not measured"
+	}
+	roundedUp := (all.Worst + time.Millisecond - 1).Truncate(time.Millisecond)
+	return fmt.Sprintf("within %v, measured after %d of %s", roundedUp, all.Judged, human.Count(all.Injected, "fault"))
 }
 
 // assumedRecovery stands in for a fault's recovery time if that was not measured. Result.Calm
@@ -61,7 +86,7 @@ func (r *Result) WorstRecovery() time.Duration {
 const assumedRecovery = time.Second
 
 // Calm returns the acknowledged operations per second while no fault was active and the cluster had
-// recovered.
+// recovered. It returns 0 if there was no such time.
 func (r *Result) Calm() float64 {
 	done, steps := 0, 0
 	for k, b := range r.Load.Buckets {
@@ -82,7 +107,7 @@ func (r *Result) Calm() float64 {
 // count from the start of the workload.
 func (r *Result) overlapsFault(from, to time.Duration) bool {
 	for _, i := range r.Faults {
-		end := i.To + assumedRecovery
+		end := i.To + max(assumedRecovery, i.AtLeast)
 		if i.Judged {
 			end = i.To + max(i.Recovery, workload.Step)
 		}

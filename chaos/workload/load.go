@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
@@ -25,6 +26,9 @@ const (
 	// verifyWorkers is the concurrency of the final reads, and verifyTimeout bounds each attempt.
 	verifyWorkers = 16
 	verifyTimeout = 5 * time.Second
+	// finalReadTimeout bounds all attempts on one key. A bound on all keys together would fail a
+	// correct store whose driver is slow.
+	finalReadTimeout = time.Minute
 )
 
 // Options configures Start.
@@ -53,6 +57,7 @@ type Load struct {
 	cancel      context.CancelFunc
 	connections []*connection
 	working     sync.WaitGroup
+	stored      atomic.Bool
 
 	mu         sync.Mutex
 	keys       map[string]struct{} // the keys on which a write was attempted
@@ -72,25 +77,32 @@ type connection struct {
 }
 
 // Start starts the workload, which runs until Stop.
-func Start(o Options) (*Load, error) {
+func Start(o Options) (*Load, error) { return StartContext(context.Background(), o) }
+
+// StartContext is like Start, but stops waiting for the clients when ctx is done. The timeline
+// restarts when all clients are ready, so that their start-up is not charged to the store.
+func StartContext(ctx context.Context, o Options) (*Load, error) {
 	l := &Load{o: o, keys: map[string]struct{}{}}
 	l.ctx, l.cancel = context.WithCancel(context.Background())
-	if o.OpenWay != "" {
-		if err := l.startOpen(); err != nil {
-			l.Stop()
-			return nil, err
-		}
-		return l, nil
-	}
 	ways := o.Driver.Ways()
 	count := max(len(ways), (o.Clients+workersPerConnection-1)/workersPerConnection)
-	for i := range count {
-		c := &connection{way: ways[i%len(ways)]}
-		if err := l.open(c); err != nil {
-			l.Stop()
-			return nil, err
-		}
+	if o.OpenWay != "" {
+		ways, count = []string{o.OpenWay}, len(o.Addresses)+1
+	}
+	clients, err := l.open(ctx, count, ways...)
+	if err != nil {
+		l.Stop()
+		return nil, err
+	}
+	for i, client := range clients {
+		c := &connection{way: ways[i%len(ways)], client: client}
+		c.ctx, c.cancel = context.WithCancel(l.ctx)
 		l.connections = append(l.connections, c)
+	}
+	o.Timeline.start = time.Now()
+	if o.OpenWay != "" {
+		l.startOpen()
+		return l, nil
 	}
 	for i := range o.Clients {
 		w := &worker{load: l, connection: l.connections[i%count],
@@ -104,17 +116,38 @@ func Start(o Options) (*Load, error) {
 	return l, nil
 }
 
-func (l *Load) open(c *connection) error {
-	client, err := l.o.Driver.Open(c.way, l.o.Addresses)
-	if err != nil {
-		return err
+// open opens count clients, which use the given protocols in turn, and waits until all are ready.
+func (l *Load) open(ctx context.Context, count int, ways ...string) (clients []driver.Client, err error) {
+	for i := 0; i < count && err == nil; i++ {
+		var c driver.Client
+		c, err = l.o.Driver.Open(ways[i%len(ways)], l.o.Addresses)
+		if err == nil {
+			clients = append(clients, c)
+		}
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.client = client
-	c.ctx, c.cancel = context.WithCancel(l.ctx)
-	return nil
+	for _, c := range clients {
+		if slow, ok := c.(interface{ AwaitReady(context.Context) error }); ok && err == nil {
+			err = slow.AwaitReady(ctx)
+		}
+	}
+	if err != nil {
+		closeAll(clients)
+		return nil, err
+	}
+	return clients, nil
 }
+
+// closeAll closes the clients concurrently, because each may wait for a process to exit.
+func closeAll(clients []driver.Client) {
+	var closing sync.WaitGroup
+	for _, c := range clients {
+		closing.Go(func() { _ = c.Close() }) // no result is outstanding
+	}
+	closing.Wait()
+}
+
+// HasStored reports whether the store has acknowledged a put.
+func (l *Load) HasStored() bool { return l.stored.Load() }
 
 // Stop stops invoking operations, and waits for the outstanding ones.
 func (l *Load) Stop() {
@@ -128,16 +161,19 @@ func (l *Load) Stop() {
 }
 
 // Die simulates the crash of a client. It abandons all outstanding operations on the connection of
-// the worker with the given number, from 1, and opens a new connection.
+// the worker with the given number, from 1, once a new connection is ready to replace it.
 func (l *Load) Die(number int) error {
 	c := l.connections[(number-1)%len(l.connections)]
-	c.mu.Lock()
-	old, cancel := c.client, c.cancel
-	c.mu.Unlock()
-	cancel()
-	if err := l.open(c); err != nil {
+	clients, err := l.open(l.ctx, 1, c.way)
+	if err != nil {
 		return err
 	}
+	c.mu.Lock()
+	old := c.client
+	c.cancel()
+	c.client = clients[0]
+	c.ctx, c.cancel = context.WithCancel(l.ctx)
+	c.mu.Unlock()
 	return old.Close()
 }
 
@@ -229,5 +265,8 @@ func (l *Load) do(c *connection, label string, o operation, timeout time.Duratio
 	l.recordError(err)
 	_ = l.o.Recorder.Return(call, r) // the recorder's error is sticky, and fails the run later
 	l.o.Timeline.observe(o.kind, label, o.Writes(), r.Outcome, time.Since(began))
+	if o.Kind == history.Put && r.Outcome == history.Done {
+		l.stored.Store(true)
+	}
 	return r
 }

@@ -27,21 +27,15 @@ type Timing struct {
 }
 
 // startOpen starts the open model: one client that is pinned to each node, and one with all nodes.
-func (l *Load) startOpen() error {
+func (l *Load) startOpen() {
 	nodes := len(l.o.Addresses)
-	for node := range nodes + 1 {
-		c := &connection{way: l.o.OpenWay}
-		if err := l.open(c); err != nil {
-			return err
-		}
-		l.connections = append(l.connections, c)
+	for node, c := range l.connections {
 		share, name := anyNodeShare, "all-nodes"
 		if node > 0 {
 			share, name = (1-anyNodeShare)/float64(nodes), fmt.Sprintf("pinned-%d", node)
 		}
 		l.working.Go(func() { l.sendOpen(c, node, name, share*float64(l.o.Rate)) })
 	}
-	return nil
 }
 
 // sendOpen sends puts and linearizable gets at random times, on average rate per second, whether or

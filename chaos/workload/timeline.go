@@ -212,9 +212,9 @@ func (t *Timeline) LastWrite() time.Duration {
 func (t *Timeline) Since(buckets int) (sum Bucket, over time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	end := min(len(t.buckets), int(t.Now()/Step))
+	end := int(t.Now() / Step)
 	from := max(0, end-buckets)
-	for i := from; i < end; i++ {
+	for i := from; i < min(end, len(t.buckets)); i++ { // a stall adds no buckets
 		sum.Merge(&t.buckets[i])
 	}
 	return sum, time.Duration(buckets) * Step

@@ -17,19 +17,16 @@ const firstVerifierClient = 10_001
 
 // Verify does the final reads, and records them in the history. It reads every key on which a write
 // was attempted: once linearizably and, if the store claims stale reads, once from each node's
-// local state. It returns the number of reads, and an error if a key could not be read before ctx
-// was done.
+// local state. It returns the number of reads, and an error if a key could not be read within a
+// minute, or before ctx was done.
 func (l *Load) Verify(ctx context.Context) (read int, err error) {
 	keys := l.Keys()
-	var clients []driver.Client
-	for _, way := range l.o.Driver.Ways() {
-		c, err := l.o.Driver.Open(way, l.o.Addresses)
-		if err != nil {
-			return 0, err
-		}
-		defer c.Close()
-		clients = append(clients, c)
+	ways := l.o.Driver.Ways()
+	clients, err := l.open(ctx, len(ways), ways...)
+	if err != nil {
+		return 0, fmt.Errorf("%w before the final reads: %w", driver.ErrBroken, err)
 	}
+	defer closeAll(clients)
 	reads := len(keys)
 	if l.o.Driver.Claims().Stale {
 		reads += len(keys) * len(l.o.Addresses)
@@ -51,6 +48,8 @@ func (l *Load) Verify(ctx context.Context) (read int, err error) {
 // read is linearizable if slot is 0, and otherwise a stale read from node number slot.
 func (l *Load) finalRead(ctx context.Context, c driver.Client, client int32, key string, slot int) error {
 	o := history.Operation{Client: client, Kind: history.Get, Key: key, Stale: slot > 0}
+	ctx, stop := context.WithTimeout(ctx, finalReadTimeout)
+	defer stop()
 	for {
 		attempt, cancel := context.WithTimeout(ctx, verifyTimeout)
 		call := l.o.Recorder.Invoke(o)
@@ -62,7 +61,7 @@ func (l *Load) finalRead(ctx context.Context, c driver.Client, client int32, key
 		if r.Outcome == history.Done {
 			return nil
 		}
-		if ctx.Err() != nil {
+		if ctx.Err() != nil || errors.Is(err, driver.ErrBroken) {
 			return fmt.Errorf("final read of %s: %w", key, errors.Join(ctx.Err(), err))
 		}
 	}

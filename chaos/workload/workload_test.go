@@ -172,3 +172,11 @@ func TestPagesOfRanges(t *testing.T) {
 	require.InDelta(t, 20_000*rangePercent/100, ranges, 200)
 	require.Greater(t, pages, ranges/2)
 }
+
+func TestAStallShowsNoEarlierThroughput(t *testing.T) {
+	line := NewTimeline()
+	line.observe("put", "grpc", true, history.Done, time.Millisecond)
+	line.start = line.start.Add(-time.Minute)
+	last, _ := line.Since(4)
+	require.Zero(t, last.All())
+}

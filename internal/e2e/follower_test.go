@@ -156,13 +156,13 @@ func (r *reader) pythonDriver(t *testing.T) {
 	require.GreaterOrEqual(t, i, 0)
 	writeFile(t, r.path, "secured.py", securedPython)
 	writeFile(t, r.path, "driver.py", blocks[i][2])
-	out := r.program(t, `{"id":1,"kind":"put","key":"a","value":"v"}
-{"id":2,"kind":"get","key":"a"}
-{"id":3,"kind":"delete","key":"a"}
-`, "python3", "secured.py", "driver.py", r.nodes[0].HTTP)
-	require.Equal(t, `{"store": "mine"}
-{"id": 1, "outcome": "done"}
-{"id": 2, "outcome": "done", "observed": "v"}
-{"id": 3, "outcome": "done"}
-`, out)
+	// The driver runs its operations concurrently, so each gets its own process.
+	for _, step := range [][2]string{
+		{`{"id":1,"kind":"put","key":"a","value":"v"}`, `{"id": 1, "outcome": "done"}`},
+		{`{"id":2,"kind":"get","key":"a"}`, `{"id": 2, "outcome": "done", "observed": "v"}`},
+		{`{"id":3,"kind":"delete","key":"a"}`, `{"id": 3, "outcome": "done"}`},
+	} {
+		out := r.program(t, step[0]+"\n", "python3", "secured.py", "driver.py", r.nodes[0].HTTP)
+		require.Equal(t, `{"store": "mine"}`+"\n"+step[1]+"\n", out)
+	}
 }

@@ -28,6 +28,7 @@ type client struct {
 	command    *exec.Cmd
 	in         *os.File
 	statusOnly bool          // used only for status requests
+	introduced chan struct{} // closed when the program has written its first line
 	exited     chan struct{} // closed when the process has exited and err is set
 
 	writing sync.Mutex // held while a line is written
@@ -61,7 +62,7 @@ func startClient(path string, addresses []string, statusOnly bool) (*client, err
 	defer theirs.Close()
 	c := &client{
 		command: exec.Command(path, addresses...), in: ours, statusOnly: statusOnly, exited: make(chan struct{}),
-		inFlight: map[uint64]call{},
+		introduced: make(chan struct{}), inFlight: map[uint64]call{},
 	}
 	c.command.Stdin, c.command.Stderr = theirs, os.Stderr
 	// The program gets its own process group, because Ctrl-C must reach only the harness, which
@@ -79,11 +80,28 @@ func startClient(path string, addresses []string, statusOnly bool) (*client, err
 	return c, nil
 }
 
+// AwaitReady waits until the program has written its first line.
+func (c *client) AwaitReady(ctx context.Context) error {
+	select {
+	case <-c.introduced:
+		return nil
+	case <-c.exited:
+		return c.err
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(introduceTimeout):
+		return fmt.Errorf("%w: %s wrote no first line within %v; flush that line, or use fewer --clients",
+			driver.ErrBroken, c.command.Path, introduceTimeout)
+	}
+}
+
 // readLoop handles responses until the program exits or writes an invalid line.
 func (c *client) readLoop(out io.Reader) {
 	lines := bufio.NewScanner(out)
 	lines.Buffer(nil, history.LineBytesMax)
-	lines.Scan() // skip the introduction, which New has already read
+	if lines.Scan() { // the introduction, which New has already parsed
+		close(c.introduced)
+	}
 	var err error
 	for err == nil && lines.Scan() {
 		err = c.handleResponse(lines.Bytes())

@@ -171,3 +171,19 @@ func TestALateResultOfATransactionIsDropped(t *testing.T) {
 		c.handleResponse([]byte(`{"id":1,"outcome":"done","revision":2,"succeeded":true,"results":[{}]}`)))
 	require.Error(t, c.handleResponse([]byte(`{"id":2,"outcome":"done"}`)))
 }
+
+func TestAProgramIsReadyAfterItsFirstLine(t *testing.T) {
+	for script, want := range map[string]error{
+		"echo {}; read line": nil, "exit 3": driver.ErrBroken, "read line": context.Canceled,
+	} {
+		c, err := startClient("/bin/sh", []string{"-c", script}, false)
+		require.NoError(t, err)
+		ctx, cancel := context.WithCancel(t.Context())
+		if want == context.Canceled {
+			time.AfterFunc(100*time.Millisecond, cancel)
+		}
+		require.ErrorIs(t, c.AwaitReady(ctx), want, script)
+		cancel()
+		require.NoError(t, c.Close())
+	}
+}

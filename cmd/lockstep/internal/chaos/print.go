@@ -18,7 +18,7 @@ import (
 // printResult prints the verdict of a run, and then its statistics. These are longer than a screen,
 // so the verdict is repeated after them.
 func (s *settings) printResult(r *run.Result, dir string) {
-	verdict := s.formatVerdict(r)
+	verdict := formatVerdict(r)
 	fmt.Fprintf(s.Out, "%s\n\n", strings.Join(slices.Concat([]string{verdict}, r.Failures, r.Unchecked), "\n  "))
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
@@ -32,19 +32,23 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	row("store", "%v", r.Options.Driver.Claims())
 	row("load", "%.0f s, %s operations, then %s reads to verify the keys",
 		r.Length.Seconds(), human.Thousands(total.All()), human.Thousands(r.KeysRead))
-	row("throughput", "%s acknowledged/s outside of faults, %s/s overall",
-		human.Thousands(int(r.Calm())), human.Thousands(perSecond(total.Acknowledged(), r.Length)))
-	row("latency", "median %v, p99 %v, p99.9 %v", roundDuration(total.Latencies.Quantile(.5)),
-		roundDuration(total.Latencies.Quantile(.99)), roundDuration(total.Latencies.Quantile(.999)))
+	calm := "none measured"
+	if r.Calm() > 0 {
+		calm = human.Thousands(int(r.Calm())) + " acknowledged/s"
+	}
+	row("throughput", "%s outside of faults, %s/s overall",
+		calm, human.Thousands(perSecond(total.Acknowledged(), r.Length)))
+	quantile := func(q float64) time.Duration { return roundDuration(total.Latencies.Quantile(q)) }
+	row("latency", "if acknowledged, at most: median %v, p99 %v, p99.9 %v", quantile(.5), quantile(.99), quantile(.999))
 	row("unavailable", "longest window without an acknowledged write: %v, at %.1f s",
 		roundDuration(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
-	row("recovery", "%s", formatRecovery(r))
-	row("leader changes", "%d", r.LeaderChanges())
+	row("recovery", "%s", run.DescribeRecovery(r.Kinds()...))
+	row("leader changes", "%d observed", r.LeaderChanges())
 	if s := r.Replacements(); s.Count > 0 {
 		row("replaced", "%s without an operator, %d with kills meanwhile: median %v, longest %v",
 			human.Count(s.Count, "node"), s.Interrupted, roundDuration(s.Median), roundDuration(s.Longest))
 	}
-	row("contended", "%s operations overlapped another one on their key", human.Thousands(r.Contended))
+	row("contended", "at least %s operations overlapped another one on their key", human.Thousands(r.Contended))
 	if most := formatPeakUsage(r); most != "" {
 		row("nodes held", "%s", most)
 	}
@@ -74,7 +78,7 @@ func formatPeakUsage(r *run.Result) string {
 		return ""
 	}
 	return fmt.Sprintf(
-		"at most %.0f goroutines, %.0f descriptors, %.0f MB; processes that ran long enough to check for leaks: %d",
+		"a sampled peak of %.0f goroutines, %.0f descriptors, %.0f MB; processes old enough to check for leaks: %d",
 		most["go_goroutines"], most["process_open_fds"], most["process_resident_memory_bytes"]/1e6, r.LivesJudged)
 }
 
@@ -100,10 +104,8 @@ func (s *settings) printFaults(r *run.Result) {
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	for _, l := range r.Kinds() {
 		text := ""
-		if l.Judged > 0 {
-			text = "recovered within " + roundDuration(l.Worst).String()
-		} else if l.Injected > 0 {
-			text = "recovery not measured"
+		if l.Injected > 0 {
+			text = "recovery " + run.DescribeRecovery(l)
 		}
 		if l.NotRun > 0 {
 			text += fmt.Sprintf("  %d not run: %s", l.NotRun, l.Why)
@@ -127,24 +129,11 @@ func (s *settings) printSlowdown(d *run.Slowdown) {
 }
 
 // formatVerdict returns the first line of the output, which agrees with the exit code.
-func (s *settings) formatVerdict(r *run.Result) string {
-	if slow := s.slowRecovery(r); slow != "" && r.Verdict() == run.Passed {
-		return "too slow: " + slow
+func formatVerdict(r *run.Result) string {
+	if r.Verdict() == run.TooSlow {
+		return "too slow: " + slowRecovery(r)
 	}
 	return r.Verdict().String()
-}
-
-// formatRecovery describes the longest time that the cluster took to recover after a fault was
-// healed, among the faults for which that time was measured.
-func formatRecovery(r *run.Result) string {
-	judged := 0
-	for _, k := range r.Kinds() {
-		judged += k.Judged
-	}
-	if judged == 0 {
-		return "not measured after any fault"
-	}
-	return fmt.Sprintf("within %v, measured after %s", roundDuration(r.WorstRecovery()), human.Count(judged, "fault"))
 }
 
 func perSecond(n int, d time.Duration) int { return int(float64(n) / max(d.Seconds(), 1e-9)) }

@@ -23,7 +23,7 @@ func formatProgress(p run.Progress) string {
 	if p.Leader > 0 {
 		text += fmt.Sprintf(", n%d leads", p.Leader)
 	} else {
-		text += ", no leader"
+		text += ", no known leader"
 	}
 	if p.LastWrite > time.Second {
 		text += fmt.Sprintf(", no write for %.1f s", p.LastWrite.Seconds())

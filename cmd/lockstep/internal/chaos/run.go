@@ -136,7 +136,7 @@ func (s *settings) runOptions(d driver.Driver, p *faults.Plan, dir string, show 
 	}
 	return run.Options{Driver: d, Plan: p, Dir: dir, Targets: s.Targets, Containers: s.Containers,
 		Command: s.replayCommand(dir), Clients: s.Clients, Rate: s.Rate, Hot: hotKeys, Spread: spreadKeys,
-		Coordination: s.Coordination, OpenWay: way,
+		Coordination: s.Coordination, OpenWay: way, RecoveryMax: s.RecoveryMax,
 		Memory: int64(s.DiskSize), FullAt: segmentBytes - 1, Reserve: diskReserve,
 		Progress: func(p run.Progress) { show.Show(p.Phase, formatProgress(p)) }}
 }
@@ -188,17 +188,14 @@ func (s *settings) exitError(r *run.Result, dir string) error {
 		return exit.New(exit.Failure, "see "+dir, "%s", r.Failures[0])
 	case run.NotChecked:
 		return exit.New(exit.Undecided, "see "+dir, "not checked: %s", r.Unchecked[0])
-	}
-	if slow := s.slowRecovery(r); slow != "" {
-		return exit.New(exit.Threshold, "see "+dir, "%s", slow)
+	case run.TooSlow:
+		return exit.New(exit.Threshold, "see "+dir, "%s", slowRecovery(r))
 	}
 	return nil
 }
 
-// slowRecovery describes a recovery that took longer than --recovery-max, or returns "".
-func (s *settings) slowRecovery(r *run.Result) string {
-	if worst := r.WorstRecovery(); s.RecoveryMax > 0 && worst > s.RecoveryMax {
-		return fmt.Sprintf("the longest recovery took %v, above %v", worst.Round(time.Millisecond), s.RecoveryMax)
-	}
-	return ""
+// slowRecovery describes a recovery that took longer than --recovery-max.
+func slowRecovery(r *run.Result) string {
+	worst := r.WorstRecovery().Round(time.Millisecond)
+	return fmt.Sprintf("the longest recovery took %v, above %v", worst, r.Options.RecoveryMax)
 }

@@ -20,11 +20,13 @@ func TestTheCodeSaysHowARunEnded(t *testing.T) {
 		exit.Failure:   {Unchecked: []string{"the history is cut short"}, Failures: []string{"node 1 ended by itself"}},
 		exit.Threshold: {Faults: slow},
 	} {
-		s := settings{RecoveryMax: 3 * time.Second}
+		var s settings
+		r.Options = run.Options{RecoveryMax: 3 * time.Second, Plan: &faults.Plan{}}
+		require.Equal(t, want == exit.OK, newSummaryJSON(&r, "").Verdict == "passed")
 		require.Equal(t, want, exit.CodeOf(s.exitError(&r, "reports")))
 		require.Equal(t, map[exit.Code]string{
 			exit.OK: "passed", exit.Undecided: "not checked", exit.Failure: "failed",
 			exit.Threshold: "too slow: the longest recovery took 4s, above 3s",
-		}[want], s.formatVerdict(&r))
+		}[want], formatVerdict(&r))
 	}
 }
