@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -8,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/stretchr/testify/require"
 )
 
@@ -43,7 +45,7 @@ func TestMakeCheck(t *testing.T) {
 
 	output, _ := check(0)
 	require.Regexp(t,
-		"(?s)^no run checked.*`make sim` has not run, or has failed.*`make chaos`.*Planted examples.*all 2 verdicts are right", output)
+		"(?s)^no run checked.*`make sim` has saved none.*`make chaos`.*Planted examples.*all 2 verdicts are right", output)
 	known, err := os.ReadFile(filepath.Join(dir, "reports/check/known/index.html"))
 	require.NoError(t, err)
 	require.Regexp(t, `(?s)data-standing="good" aria.*Planted examples.*violation, as expected`, string(known))
@@ -53,6 +55,26 @@ func TestMakeCheck(t *testing.T) {
 	output, index := check(0)
 	require.Regexp(t, `(?s)^passed: .*reports/check/sim.html.*reports/check/chaos.html.*Planted examples`, output)
 	require.Regexp(t, `(?s)href="sim.html".*href="chaos.html".*href="known/index.html"`, index)
+
+	// A run that did not pass counts although the histories are correct, until a later one passes.
+	for _, kind := range []string{"sim", "sim-nodes", "chaos", "bench"} {
+		base := filepath.Join(dir, "reports", kind)
+		finish := rundir.Track(base)
+		output, _ = check(1)
+		require.Regexp(t, "^FAILED: "+kind+": unfinished;", output)
+		writeFile(t, base, "7/timeline.html", "")
+		finish(filepath.Join(base, "7/timeline.html"), errors.New("node 1 panicked"))
+		output, index = check(1)
+		require.Regexp(t, "(?s)^FAILED: "+kind+": failed;.*node 1 panicked", output)
+		require.Contains(t, index, `href="../`+kind+`/7/timeline.html"`)
+		finish("", nil)
+	}
+	sim := []string{"sim", "--from", "1", "--seeds", "1", "--out", filepath.Join(dir, "reports/sim")}
+	require.Error(t, exec.Command(binary, append(sim, "--require-probes")...).Run())
+	output, _ = check(1)
+	require.Regexp(t, "(?s)^FAILED: sim: failed;.*not reached", output)
+	mustRun(t, binary, sim...)
+	check(0)
 
 	place("reports/sim/last/history.jsonl", bad)
 	place("reports/chaos/last/history.jsonl", "bad/torn-range.jsonl")

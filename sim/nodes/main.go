@@ -20,8 +20,10 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/overlay"
 	"github.com/spf13/pflag"
 )
@@ -35,7 +37,7 @@ const (
 
 var (
 	// errFailed makes the command exit with code 1 after a verdict that has explained why.
-	errFailed      = errors.New("failed")
+	errFailed      = errors.New("a seed failed")
 	errInterrupted = exit.New(exit.Undecided, "", "interrupted")
 )
 
@@ -129,7 +131,13 @@ func (c *command) buildAndRun(ctx context.Context) error {
 	if c.debug {
 		return c.debugSeed(ctx, p)
 	}
-	return c.search(ctx, p)
+	finish := rundir.Track(reportsDir)
+	err = c.search(ctx, p)
+	if ctx.Err() != nil && err != errFailed {
+		err = errInterrupted
+	}
+	finish(filepath.Join(c.summary.Report, outcome.ReportFile), err)
+	return err
 }
 
 // printf prints a part of the result, and first removes the progress line.

@@ -54,6 +54,8 @@ func (t *testbed) use(ctx context.Context, work func(context.Context, *testbed) 
 	if t.dir, err = rundir.New(t.parentDir, filepath.Join(t.parentDir, "*"), t.errs); err != nil {
 		return err
 	}
+	finish := rundir.Track(t.parentDir)
+	defer func() { finish(filepath.Join(t.dir, pageName), err) }()
 	r := &t.report
 	r.Command, r.Began, r.Model, r.Connections, r.Nodes = t.command, time.Now(), t.model, t.connections, t.nodes
 	if i := slices.IndexFunc(t.subjects, (*subject).isExternal); i >= 0 {

@@ -1,7 +1,7 @@
 // Command check is `make check`. It runs `lockstep check` on the histories that `make sim`,
 // `make sim-nodes` and `make chaos` recorded last, and on example histories with known verdicts,
-// which test the checker itself. It prints a short verdict, and writes the index of the HTML
-// reports.
+// which test the checker itself. It also fails if the latest run of one of these targets, or of
+// `make bench`, did not pass. It prints a short verdict, and writes the index of the HTML reports.
 package main
 
 import (
@@ -16,6 +16,7 @@ import (
 	"os/exec"
 	"path/filepath"
 
+	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
@@ -45,6 +46,12 @@ func run(out io.Writer) (passed bool, err error) {
 			return false, err
 		}
 		o.Runs = append(o.Runs, r)
+	}
+	for _, kind := range []string{"bench", "bench-open"} { // the two parts of `make bench`
+		if r := readProblem(kind); r.Failed {
+			r.Kind = "bench"
+			o.Runs = append(o.Runs, r)
+		}
 	}
 	if o.Examples, err = checkExamples(); err != nil {
 		return false, err
@@ -98,9 +105,24 @@ func check(args ...string) (histories []history, failure string, err error) {
 	return report.Histories, failure, nil
 }
 
+// readProblem returns a failed ownRun if the latest run of the given kind did not pass.
+func readProblem(kind string) ownRun {
+	text, err := os.ReadFile(filepath.Join(reportsDir, kind, rundir.ProblemName))
+	if errors.Is(err, fs.ErrNotExist) {
+		return ownRun{Kind: kind}
+	}
+	p := rundir.Problem{Verdict: "failed"}
+	_ = json.Unmarshal(text, &p) // an unreadable record is no pass either
+	r := ownRun{Kind: kind, Failed: true, Verdict: p.Verdict, Why: p.Why}
+	if info, err := os.Stat(filepath.Join(reportsDir, kind, p.Page)); err == nil && !info.IsDir() {
+		r.Page = filepath.Join("..", kind, p.Page)
+	}
+	return r
+}
+
 // checkRun checks the history that a target of make recorded last. kind is the target's name.
 func checkRun(kind string) (ownRun, error) {
-	r := ownRun{Kind: kind}
+	r := readProblem(kind)
 	page, junit := filepath.Join(outDir, kind+".html"), filepath.Join(outDir, kind+".xml")
 	for _, old := range []string{page, junit} { // an earlier run's reports would mislead
 		if err := os.Remove(old); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -112,6 +134,9 @@ func checkRun(kind string) (ownRun, error) {
 		return r, nil
 	}
 	all, failure, err := check("--html", page, "--junit", junit, last)
+	if r.Failed { // whatever the history shows; a failed run may have none
+		return r, nil
+	}
 	if err != nil {
 		return r, err
 	}

@@ -33,14 +33,15 @@ type overview struct {
 	Examples examples
 }
 
-// ownRun is the linearizability verdict on the history that a target of make recorded last.
+// ownRun is the linearizability verdict on the history that a target of make recorded last, or
+// the reason why that run did not pass.
 type ownRun struct {
-	Kind    string // "sim", "sim-nodes" or "chaos"
+	Kind    string // "sim", "sim-nodes", "chaos" or "bench"
 	Verdict string // empty if there was no run
 	Failed  bool
 	Counts  string
 	Why     string // explains any verdict except "linearizable"
-	// Page is the name of the HTML report in outDir. It is empty if the history is unreadable.
+	// Page is the path of the HTML report, relative to outDir. It is empty if there is none.
 	Page string
 }
 
@@ -93,7 +94,7 @@ func (o *overview) print(out io.Writer) {
 	fmt.Fprintln(out, "Lockstep's own runs")
 	for _, r := range o.Runs {
 		if r.Verdict == "" {
-			fmt.Fprintf(out, "  %-9s no history: `make %s` has not run, or has failed\n", r.Kind, r.Kind)
+			fmt.Fprintf(out, "  %-9s no history: `make %s` has saved none\n", r.Kind, r.Kind)
 			continue
 		}
 		fmt.Fprintf(out, "  %-9s %s\n", r.Kind, strings.TrimSuffix(r.Verdict+": "+r.Counts, ": "))

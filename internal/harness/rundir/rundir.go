@@ -1,5 +1,5 @@
 // Package rundir creates the directory in which a run of `lockstep bench` or `lockstep chaos`
-// stores its results.
+// stores its results, and records whether a tool's latest run has passed.
 package rundir
 
 import (

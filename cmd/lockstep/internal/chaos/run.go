@@ -54,6 +54,14 @@ func runChaos(ctx context.Context, s settings) error {
 	if err != nil {
 		return err
 	}
+	finish := rundir.Track(s.Dir)
+	err = s.runPlan(ctx, d, p, dir)
+	finish(filepath.Join(dir, "index.html"), err)
+	return err
+}
+
+// runPlan runs a plan, and reports the result in the terminal and in dir.
+func (s *settings) runPlan(ctx context.Context, d driver.Driver, p *faults.Plan, dir string) (err error) {
 	if err := s.writePlans(p, dir); err != nil {
 		return err
 	}

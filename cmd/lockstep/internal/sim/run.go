@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/build"
+	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
@@ -37,6 +38,7 @@ func (s *settings) runSeeds(ctx context.Context) error {
 	// The first seed is printed before any seed is run, so that the user can repeat the run even if
 	// the process is killed.
 	fmt.Fprintf(s.Errs, "seeds from %d on\n", s.From)
+	finish := rundir.Track(s.Dir)
 	p := newProgressMeter(s.Errs, s.Seeds, s.For)
 	sum, err := fleet.Run(ctx, fleet.Job{
 		From: s.From, Seeds: s.Seeds, For: s.For, Profile: s.Profile, Workers: s.Workers, Dir: s.Dir,
@@ -48,6 +50,11 @@ func (s *settings) runSeeds(ctx context.Context) error {
 	if err == nil && s.RequireProbes {
 		err = unreachedProbesError(sum.Unreached())
 	}
+	timeline := ""
+	if i := slices.IndexFunc(sum.Failures, func(f fleet.Found) bool { return f.Dir != "" }); i >= 0 {
+		timeline = filepath.Join(sum.Failures[i].Dir, fleet.LanesName)
+	}
+	finish(timeline, err)
 	written := s.writeSummaryJSON(sum) // first, since the reader of the verdict may close the pipe
 	s.printSummary(sum, err)
 	return cmp.Or(written, err)
@@ -129,7 +136,7 @@ func exitError(sum *fleet.Summary) error {
 }
 
 // runSingle runs one seed or plan in this process, so that a debugger can follow it.
-func (s *settings) runSingle(ctx context.Context) error {
+func (s *settings) runSingle(ctx context.Context) (err error) {
 	r, err := s.newRecording()
 	if err != nil {
 		return err
@@ -140,6 +147,10 @@ func (s *settings) runSingle(ctx context.Context) error {
 	before, another, err := s.loadSavedRun(r)
 	if err != nil {
 		return err
+	}
+	if r.Dir != "" {
+		finish := rundir.Track(s.Dir)
+		defer func() { finish(filepath.Join(r.Dir, fleet.LanesName), err) }()
 	}
 	lines := &traceWriter{out: s.Out}
 	if s.Trace {
