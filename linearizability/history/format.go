@@ -10,8 +10,9 @@ const (
 	// FormatName identifies the native format in the header of a file.
 	FormatName = "lockstep-history"
 	// FormatVersion is the newest version that Read supports. Write uses the oldest version that
-	// can hold the history: 1, or 2 for multi-key operations.
-	FormatVersion = 2
+	// can hold the history: 1, 2 for multi-key operations, or 3 for Origin.AlwaysRevision and
+	// Origin.Guesses.
+	FormatVersion = 3
 	// LineBytesMax bounds a line of a file, its newline included.
 	LineBytesMax = 32 << 20
 )
@@ -109,6 +110,7 @@ const (
 	fieldResults
 	fieldFailure
 	fieldReadsUnavailable
+	fieldAlwaysRevision
 	fieldsCount
 )
 
@@ -168,6 +170,7 @@ var fields = [fieldsCount]struct {
 	fieldResults:          {"results", listType},
 	fieldFailure:          {"failure", enumType},
 	fieldReadsUnavailable: {"reads_unavailable", boolType},
+	fieldAlwaysRevision:   {"always_revision", boolType},
 }
 
 // fieldSet is a set of fields.
@@ -200,7 +203,7 @@ var markSchema = lineSchema{setOf(fieldEvent, fieldAt), setOf(fieldMark, fieldTo
 
 var (
 	headerSchema = lineSchema{setOf(fieldFormat, fieldVersion, fieldUnit),
-		setOf(fieldStore, fieldCommand, fieldSeed, fieldStarted, fieldRevisions, fieldInitial)}
+		setOf(fieldStore, fieldCommand, fieldSeed, fieldStarted, fieldRevisions, fieldAlwaysRevision, fieldInitial)}
 	invokeSchema = lineSchema{setOf(fieldEvent, fieldID, fieldAt, fieldClient, fieldKind, fieldKey),
 		setOf(fieldValue, fieldIfExists, fieldIfValue, fieldIfRevision, fieldStale)}
 	returnSchema = lineSchema{setOf(fieldEvent, fieldID, fieldAt, fieldOutcome),
@@ -212,6 +215,7 @@ var (
 	compactSchema   = lineSchema{setOf(fieldEvent, fieldID, fieldAt, fieldClient, fieldKind, fieldOldest), 0}
 	txnReturnSchema = lineSchema{setOf(fieldEvent, fieldID, fieldAt, fieldOutcome),
 		setOf(fieldRevision, fieldSucceeded, fieldResults, fieldReadsUnavailable, fieldFailure, fieldOldest)}
+	guessSchema  = lineSchema{setOf(fieldEvent, fieldID, fieldRevision), 0}
 	endSchema    = lineSchema{setOf(fieldEvent, fieldMark, fieldAt), 0}
 	clientSchema = lineSchema{setOf(fieldEvent, fieldClient, fieldName), 0}
 )
@@ -220,6 +224,9 @@ var (
 func checkOrigin(o *Origin) error {
 	if int(o.Revisions) >= len(revisionsNames) {
 		return recordErrorf("revisions of kind %d", o.Revisions)
+	}
+	if o.AlwaysRevision && (o.Revisions != Contract || o.Initial.Present) {
+		return recordErrorf(`always_revision needs "revisions":"contract", and no initial value`)
 	}
 	if o.Started != "" {
 		if _, err := time.Parse(time.RFC3339, o.Started); err != nil {

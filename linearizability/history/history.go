@@ -34,10 +34,15 @@ type Origin struct {
 	Started string
 	// Revisions says how far the revisions in the results can be trusted.
 	Revisions Revisions
+	// AlwaysRevision is true if a store with a Contract reports its revision in every result.
+	// Revision 0 then means the empty store, instead of an unknown revision.
+	AlwaysRevision bool
+	// Guesses is true if the file may hold Operation.Guess. Such a file has version 3.
+	Guesses bool
 	// Initial is what every key holds before the first operation. The zero Value is absent.
 	Initial Value
 	// Transactions is true if the history may mix multi-key operations (Transact) with single-key
-	// ones, by the rules of docs/format/history.md. Such a file has version 2.
+	// ones, by the rules of docs/format/history.md. Such a file has version 2 or later.
 	Transactions bool
 	// Untimed is true if the recording has no clock. Times are then positions in the recording, and
 	// only their order is meaningful.

@@ -130,11 +130,14 @@ type Operation struct {
 
 	// Revision is the store's revision at which the operation was evaluated: the revision that a
 	// write created, and otherwise the newest revision that the operation saw. 0: the result has
-	// none.
+	// none, unless Origin.AlwaysRevision is set.
 	Revision uint64
 	// KeyRevision is the mod revision of the key that a Get or a failed condition observed. 0: the
 	// key was absent, or the result has none.
 	KeyRevision uint64
+	// Guess is the revision at which a write of unknown outcome took effect according to another
+	// source, such as the store's log, or 0. It shortens the search, and can't change a verdict.
+	Guess uint64
 
 	Invoke, Return int64
 

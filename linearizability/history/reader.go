@@ -184,7 +184,11 @@ func (d *decoder) decodeOrigin() error {
 	o := Origin{
 		Format: "lockstep", Store: s.string(fieldStore), Command: s.string(fieldCommand),
 		Started: s.string(fieldStarted), HasSeed: s.present.has(fieldSeed), Initial: s.valueOf(fieldInitial),
-		Transactions: s.values[fieldVersion].number > 1,
+		Transactions: s.values[fieldVersion].number > 1, Guesses: s.values[fieldVersion].number > 2,
+		AlwaysRevision: s.present.has(fieldAlwaysRevision) && s.values[fieldAlwaysRevision].boolean,
+	}
+	if o.AlwaysRevision && !o.Guesses {
+		return recordErrorf(`always_revision needs "version":3`)
 	}
 	if o.HasSeed {
 		o.Seed = s.values[fieldSeed].number
@@ -202,7 +206,7 @@ func (d *decoder) decodeOrigin() error {
 		}
 	}
 	d.builder.origin = o
-	return nil
+	return checkOrigin(&o)
 }
 
 // string returns the text of a field, or "" if the line lacks the field.
@@ -248,12 +252,15 @@ func (d *decoder) decodeEvent() error {
 		return d.decodeReturn()
 	case "fault", "leader", "note":
 		return d.decodeMark(event)
+	case "guess":
+		return d.decodeGuess()
 	case "end":
 		return d.decodeEnd()
 	case "client":
 		return d.decodeClientName()
 	default:
-		return recordErrorf("unknown event %s; use invoke, return, fault, leader, note, end or client", Text(event))
+		return recordErrorf("unknown event %s; use invoke, return, guess, fault, leader, note, end or client",
+			Text(event))
 	}
 }
 
@@ -469,6 +476,22 @@ func (d *decoder) decodeMark(event string) error {
 		}
 	}
 	return d.builder.Mark(id, m)
+}
+
+func (d *decoder) decodeGuess() error {
+	s := &d.scanner
+	if err := s.checkSchema("a guess", guessSchema); err != nil {
+		return err
+	}
+	i, ok := d.builder.find(s.values[fieldID].number)
+	switch {
+	case !d.builder.origin.Guesses:
+		return recordErrorf(`a guess needs "version":3 in the header`)
+	case !ok:
+		return recordErrorf("a guess for operation %d, whose invoke must come first", s.values[fieldID].number)
+	}
+	d.builder.at(i).Guess = s.values[fieldRevision].number
+	return nil
 }
 
 func (d *decoder) decodeEnd() error {

@@ -26,6 +26,9 @@ func AppendHeader(dst []byte, o *Origin) ([]byte, error) {
 	if o.Transactions {
 		version = 2
 	}
+	if o.AlwaysRevision || o.Guesses {
+		version = 3
+	}
 	line = strconv.AppendUint(line, version, 10)
 	line = appendWord(line, `,"unit":`, timeUnit)
 	for _, f := range [...]struct{ name, text string }{{"store", o.Store}, {"command", o.Command}} {
@@ -40,6 +43,9 @@ func AppendHeader(dst []byte, o *Origin) ([]byte, error) {
 		line = appendText(line, "started", o.Started)
 	}
 	line = appendWord(line, `,"revisions":`, revisionsNames[o.Revisions])
+	if o.AlwaysRevision {
+		line = append(line, `,"always_revision":true`...)
+	}
 	if o.Initial.Present {
 		line = appendText(line, "initial", o.Initial.Data)
 	}
@@ -166,6 +172,13 @@ func AppendEnd(dst []byte, id uint64, at int64) ([]byte, error) {
 	}
 	line := appendUnsigned(dst, `{"event":"end","mark":`, id)
 	return endLine(dst, appendSigned(line, `,"at":`, at))
+}
+
+// AppendGuess appends Operation.Guess for an operation that was invoked. It needs a header with
+// Origin.Guesses.
+func AppendGuess(dst []byte, id, revision uint64) []byte {
+	line := appendUnsigned(dst, `{"event":"guess","id":`, id)
+	return append(appendUnsigned(line, `,"revision":`, revision), "}\n"...)
 }
 
 // AppendName appends a client's name. Each client can be named once.
@@ -411,6 +424,9 @@ func (e *eventMerger) writeInvoke(i int) error {
 	}
 	if err := e.out.Invoke(uint64(i)+1, o, o.Invoke); err != nil {
 		return fmt.Errorf("operation %d: %w", i, err)
+	}
+	if o.Guess != 0 && e.h.Origin.Guesses {
+		e.out.buf = AppendGuess(e.out.buf, uint64(i)+1, o.Guess)
 	}
 	if o.Outcome != Unknown {
 		heap.Push(e, int32(i))
