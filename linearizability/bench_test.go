@@ -187,7 +187,7 @@ func compare(t *testing.T, shape generate.Shape, broken bool) (ours, theirs stri
 		runtime.GC()
 		start := cpuTime()
 		result := linearizability.Check(context.Background(), h,
-			linearizability.Options{Workers: 1, Steps: -1, Time: 10 * comparisonLimit})
+			linearizability.Options{Workers: 1, Steps: -1, Time: 10 * comparisonLimit, Tiers: fastTiers})
 		a = append(a, cpuTime()-start)
 		if result.Verdict == verdict.Undecided {
 			a[len(a)-1] = comparisonLimit

@@ -16,6 +16,9 @@
 // locks are always searched (lock.go). Package model has the sequential specifications, package
 // explain reduces a violation to a minimal counterexample, and package report writes the result.
 //
+// All that is the fast checker. Porcupine then checks each partition again, with a plain model that
+// shares no code with it (porcupine.go), and verdict.Result.Porcupine states what it confirmed.
+//
 // The checker computes results without the code of Lockstep's store, on purpose, so that it does
 // not share its bugs.
 //
@@ -63,12 +66,14 @@ type Options struct {
 	// linearizable key, and KeyResult.Partial where a search found a violation.
 	Certificates bool
 	// Tiers lists the algorithms that may decide a key; empty means all. The store's guarantees on
-	// revisions (history.Contract) are checked only if verdict.Witness is among them.
+	// revisions (history.Contract) are checked only if verdict.Witness is among them, and verdicts
+	// are confirmed only if verdict.Porcupine is.
 	Tiers []verdict.Tier
 	// Guess maps writes of unknown outcome, by index in History.Operations, to the revisions at
 	// which they took effect. It is for a caller that knows more than the clients did, such as the
 	// simulator. In a history with multi-key operations, a guess that explains every result saves
-	// the search. A wrong guess is ignored, so it can't change a verdict.
+	// the search. A wrong guess is ignored, so it can't change a verdict. The default is the
+	// history's own (history.Operation.Guess).
 	Guess map[int]uint64
 	// Progress is called, from one goroutine at a time, with the number of decided keys and of all
 	// keys.
@@ -82,8 +87,10 @@ func Check(ctx context.Context, h *history.History, o Options) verdict.Result {
 	result := verdict.Result{Verdict: verdict.Linearizable, Operations: len(h.Operations)}
 	if c.contract && c.tierEnabled(verdict.Witness) && !c.multiKey {
 		result.Contradictions = c.assignViolations(witness.Contract(h))
+		c.contractHolds = len(result.Contradictions)+len(c.violations) == 0
 	}
 	parts := partitions(h)
+	c.partitionCount = len(parts)
 	result.Keys = c.checkPartitions(parts)
 	result.Unchecked = c.countUnchecked(parts, result.Keys)
 	for i := range result.Keys {
@@ -100,6 +107,9 @@ func Check(ctx context.Context, h *history.History, o Options) verdict.Result {
 		// Writes of unknown outcome count as checked, but alone they fit any order.
 		result.Verdict, result.Reason = verdict.Undecided, nothingDone
 	}
+	if c.tierEnabled(verdict.Porcupine) && result.Reason == "" {
+		summarizePorcupine(&result)
+	}
 	return result
 }
 
@@ -115,11 +125,14 @@ type checker struct {
 	o   Options
 	// contract is true if the store guarantees history.Contract, so that the revisions in the
 	// results are checked, too.
-	contract bool
-	multiKey bool // the history has multi-key operations: see isMultiKey
-	locks    bool // the history has operations on locks
-	deadline time.Time
-	memory   *search.Memory
+	contract       bool
+	multiKey       bool // the history has multi-key operations: see isMultiKey
+	locks          bool // the history has operations on locks
+	partitionCount int
+	deadline       time.Time
+	memory         *search.Memory
+	// contractHolds is true if witness.Contract has run and found no violation.
+	contractHolds bool
 	// violations has the first violation of the revision contract on each key.
 	violations map[string]*verdict.Contradiction
 }
@@ -132,6 +145,9 @@ func newChecker(ctx context.Context, h *history.History, o Options) *checker {
 	c.contract, c.multiKey = h.Origin.Revisions == history.Contract && !c.locks, isMultiKey(h) && !c.locks
 	if o.Steps == 0 {
 		c.o.Steps = stepsDefault
+	}
+	if len(o.Guess) == 0 {
+		c.o.Guess = recordedGuess(h)
 	}
 	if o.Workers <= 0 {
 		c.o.Workers = runtime.GOMAXPROCS(0)

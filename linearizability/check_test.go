@@ -183,7 +183,7 @@ func TestSoundHistoriesPass(t *testing.T) {
 		result := linearizability.Check(context.Background(), h,
 			linearizability.Options{Workers: 1, Certificates: true})
 		count[result.Verdict]++
-		if result.Verdict == verdict.Violation {
+		if result.Verdict == verdict.Violation || result.Porcupine == verdict.Disagreed {
 			t.Fatalf("seed %d, history %d: %+v\n%s", seed, n, result, describe(h))
 		}
 		for _, key := range result.Keys {
@@ -204,7 +204,8 @@ func TestHundredOperationsOfTwentyClientsAreDecided(t *testing.T) {
 				linearizability.Options{Tiers: []verdict.Tier{verdict.Zones}})
 			require.Equal(t, verdict.Linearizable, result.Verdict, "seed %d: %+v", seed, result.Keys)
 			require.Equal(t, verdict.Zones, result.Keys[0].Tier)
-			result = linearizability.Check(context.Background(), generate.Mutate(seed, h), linearizability.Options{})
+			result = linearizability.Check(context.Background(), generate.Mutate(seed, h),
+				linearizability.Options{Tiers: fastTiers})
 			require.NotEqual(t, verdict.Undecided, result.Verdict, "seed %d: %+v", seed, result.Keys)
 		}
 	}
@@ -349,6 +350,8 @@ func stale(o history.Operation) history.Operation {
 	return o
 }
 
+var fastTiers = []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search}
+
 func TestStaleReadsWithoutContract(t *testing.T) {
 	refused := operation(1, history.Put, "a", 0, 10)
 	refused.Outcome = history.Refused
@@ -381,6 +384,9 @@ func TestStaleReadsWithoutContract(t *testing.T) {
 			linearizability.Options{})
 		if c.sentence == "" {
 			require.Equal(t, verdict.Linearizable, result.Verdict, c.name)
+			require.Empty(t, result.Unchecked, "%s: porcupine covers the stale read", c.name)
+			result = linearizability.Check(t.Context(), &history.History{Operations: c.ops},
+				linearizability.Options{Tiers: fastTiers})
 			require.Equal(t, 1, sum(result.Unchecked), c.name)
 			continue
 		}

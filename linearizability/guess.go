@@ -49,3 +49,14 @@ func ReadGuess(file string, h *history.History) (map[int]uint64, error) {
 	}
 	return guess, nil
 }
+
+// recordedGuess returns the guesses that are in the history itself, in the form of Options.Guess.
+func recordedGuess(h *history.History) map[int]uint64 {
+	guess := map[int]uint64{}
+	for i := range h.Operations {
+		if revision := h.Operations[i].Guess; revision != 0 {
+			guess[i] = revision
+		}
+	}
+	return guess
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/linearizability/explain"
 	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/internal/plain"
 	"github.com/lockstepdb/lockstep/linearizability/model"
 	"github.com/lockstepdb/lockstep/linearizability/search"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
@@ -30,6 +31,10 @@ type keyCheck struct {
 	// tierFailures has a message for each checking algorithm (tier) that was tried and reached no
 	// verdict, saying why.
 	tierFailures []string
+	// delegated is true if the key is undecided because the fast checker does not apply to it, so
+	// that porcupine may decide it. After a spent budget, a slower search would only double the wait.
+	delegated bool
+	help      plain.Help // what the fast checker found, for porcupine
 }
 
 // checkPartition checks one partition with the checker that suits its operations.
@@ -40,30 +45,48 @@ func (c *checker) checkPartition(part history.Partition) verdict.KeyResult {
 		k.result.Reason = "the check was cancelled before this key"
 		return k.result
 	}
-	if c.multiKey {
-		k.result.Operations = c.countChecked(part)
+	k.result.Operations = c.countChecked(part, &k.result)
+	var err error
+	switch {
+	case c.multiKey:
 		k.checkMultiKey()
-		return k.result
+	case c.locks:
+		err = k.checkLock(part)
+	default:
+		err = k.checkKey(part)
 	}
-	if c.locks {
-		k.checkLock(part)
-		return k.result
+	if err != nil {
+		return verdict.KeyResult{Key: part.Key, Reason: err.Error()}
+	}
+	if k.result.Verdict == verdict.Undecided && c.tierEnabled(verdict.Search) && c.ctx.Err() == nil {
+		if why := findUnwrittenValue(c.h, part.Operations); why != nil {
+			k.result = verdict.KeyResult{
+				Key: part.Key, Verdict: verdict.Violation, Tier: verdict.Search, Steps: k.result.Steps, Contradiction: why,
+			}
+		}
+	}
+	needsPorcupine := k.result.Verdict != verdict.Undecided || k.delegated
+	if needsPorcupine && c.tierEnabled(verdict.Porcupine) {
+		k.consultPorcupine(part)
+	}
+	k.result.Operations = c.countChecked(part, &k.result) // porcupine covers more stale reads
+	return k.result
+}
+
+// checkKey runs the fast checker on one key, or on transactions from etcd's robustness tests.
+func (k *keyCheck) checkKey(part history.Partition) (err error) {
+	if breach := k.violations[part.Key]; breach != nil {
+		k.result.Verdict, k.result.Tier, k.result.Contradiction = verdict.Violation, verdict.Witness, breach
+		return nil
 	}
 	prepare, tiers := model.Prepare, k.runTiers
-	if c.hasTransactions(part) {
+	if k.hasTransactions(part) {
 		prepare, tiers = model.PrepareStore, k.runStoreTiers
 	}
-	var err error
-	k.p, err = prepare(c.h, part.Operations)
-	if err == nil {
-		k.result.Operations = c.countChecked(part)
-	}
-	switch breach := c.violations[part.Key]; {
-	case breach != nil:
-		k.result.Verdict, k.result.Tier, k.result.Contradiction = verdict.Violation, verdict.Witness, breach
-		return k.result
+	k.p, err = prepare(k.h, part.Operations)
+	switch {
 	case err != nil:
-		k.result.Reason = err.Error()
+		return err
 	case len(k.p.Ops) == 0:
 		k.result.Verdict = verdict.Linearizable
 	default:
@@ -72,7 +95,21 @@ func (c *checker) checkPartition(part history.Partition) verdict.KeyResult {
 	if k.result.Verdict != verdict.Violation {
 		k.checkStaleReads(part.Operations)
 	}
-	return k.result
+	return nil
+}
+
+// delegate leaves the key undecided for a reason that does not apply to porcupine.
+func (k *keyCheck) delegate(reason string) {
+	k.result = verdict.KeyResult{Key: k.result.Key, Steps: k.result.Steps, Reason: reason}
+	k.delegated = true
+}
+
+// addReason adds a clause to the reason why the key is undecided.
+func (k *keyCheck) addReason(clause string) {
+	if !strings.HasSuffix(k.result.Reason, ": ") {
+		k.result.Reason += "; "
+	}
+	k.result.Reason += clause
 }
 
 // hasTransactions reports whether a partition contains a Transact operation.
@@ -98,7 +135,7 @@ func (k *keyCheck) runTiers() {
 // reportNoTier records why the key is undecided: none of the enabled checking algorithms (tiers)
 // reached a verdict.
 func (k *keyCheck) reportNoTier() {
-	k.result.Reason = "no method that --tiers allows can decide this key: " + strings.Join(k.tierFailures, "; ")
+	k.delegate("no method that --tiers allows can decide this key: " + strings.Join(k.tierFailures, "; "))
 }
 
 // budget returns the limits of a search.
@@ -125,7 +162,7 @@ func (k *keyCheck) tryWitness() bool {
 // tryZones runs the O(n log n) algorithm of package zones and reports whether it reached a verdict
 // on the key.
 func (k *keyCheck) tryZones() bool {
-	found := zones.Check(k.spec, k.p.Ops, k.o.Certificates)
+	found := zones.Check(k.spec, k.p.Ops, k.o.Certificates || k.tierEnabled(verdict.Porcupine))
 	switch {
 	case !found.Applies:
 		k.tierFailures = append(k.tierFailures, "zones: "+found.Why)
@@ -189,6 +226,10 @@ func (k *keyCheck) advice(end search.End, zones bool) string {
 		}
 		return "raise --budget"
 	}
+	if k.multiKey && len(k.o.Guess) == 0 {
+		all = append(all, "supply the revisions of unknown writes (if the history was copied, copy its "+
+			guessSuffix+" file too)")
+	}
 	if end != search.MemorySpent {
 		all = append(all, "raise --budget")
 	}
@@ -219,14 +260,38 @@ func (k *keyCheck) advice(end search.End, zones bool) string {
 // by one more replay, and panics if that fails.
 func (k *keyCheck) accept(tier verdict.Tier, order []int32) {
 	k.result.Verdict, k.result.Tier = verdict.Linearizable, tier
-	if !k.o.Certificates {
+	k.help.Order = historyIndices(k.p, order)
+	if k.contract && k.assumesRevision(order) {
+		k.delegate("a condition on a revision failed on a value whose revision is not known: record key_revision")
+	}
+	if !k.o.Certificates || k.delegated {
 		return
 	}
 	if err := k.replay(order); err != nil {
 		panic(fmt.Sprintf("tier %s accepted key %q of %d operations by an order of %d that is none: %v",
 			tier, k.result.Key, len(k.p.Ops), len(order), err))
 	}
-	k.result.Order = historyIndices(k.p, order)
+	k.result.Order = k.help.Order
+}
+
+// assumesRevision reports whether an order is legal only because model.Key assumes that a value of
+// unknown revision does not have the one that a failed condition compares with.
+func (k *keyCheck) assumesRevision(order []int32) bool {
+	isUnexplained := func(o model.Op) bool {
+		return o.Outcome == history.ConditionFailed && o.Condition.Revision != 0 && o.KeyRevision == 0
+	}
+	if !slices.ContainsFunc(k.p.Ops, isUnexplained) {
+		return false
+	}
+	s := k.spec.Start()
+	for _, i := range order {
+		o := k.p.Ops[i]
+		if isUnexplained(o) && s.Value.Present && s.Revision == 0 && s.Low <= o.Condition.Revision {
+			return true
+		}
+		s, _ = k.spec.Step(s, o)
+	}
+	return false
 }
 
 // reject records a violation that the checking algorithm `tier` found, and explains it, starting
@@ -235,7 +300,7 @@ func (k *keyCheck) accept(tier verdict.Tier, order []int32) {
 // key undecided and returns false.
 func (k *keyCheck) reject(tier verdict.Tier, conflict []int32) bool {
 	if k.p.Guess != "" {
-		k.result.Reason = k.p.Guess
+		k.delegate(k.p.Guess)
 		return false
 	}
 	k.result.Verdict, k.result.Tier = verdict.Violation, tier

@@ -12,23 +12,21 @@ import (
 )
 
 // checkLock checks the operations on one lock against model.Lock, by search.
-func (k *keyCheck) checkLock(part history.Partition) {
+func (k *keyCheck) checkLock(part history.Partition) error {
 	for _, i := range part.Operations {
 		o := &k.h.Operations[i]
 		if !o.Kind.Locks() {
-			k.result.Reason = fmt.Sprintf(
-				"%s is no operation on a lock, and the history has some: check locks on their own", o.Call())
-			return
+			return fmt.Errorf("%s is no operation on a lock, and the history has some: check locks on their own",
+				o.Call())
 		}
 		if o.Constrains() {
 			k.p.Ops, k.p.Index = append(k.p.Ops, model.Op{Operation: o}), append(k.p.Index, i)
 		}
 	}
-	k.result.Operations = k.countChecked(part)
 	if !k.tierEnabled(verdict.Search) {
 		k.tierFailures = append(k.tierFailures, "locks need the tier search")
 		k.reportNoTier()
-		return
+		return nil
 	}
 	k.replay = func(order []int32) error { return model.Lock{}.Replay(k.p.Ops, order) }
 	found := search.CheckLock(k.p.Ops, k.budget())
@@ -42,6 +40,7 @@ func (k *keyCheck) checkLock(part history.Partition) {
 	default:
 		k.result.Reason = k.undecidedReason(found, false)
 	}
+	return nil
 }
 
 // explainLock explains a violation on a lock. By bisection it finds the shortest prefix of the

@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/stretchr/testify/require"
 )
 
 // These are regression histories in which revisions misled the checker. Each file's name begins
-// with the correct verdict. The undecided ones are linearizable and must not be reported as
-// violations: no result shows which write has the revision that a condition compares with.
+// with the correct verdict. The fast checker alone may leave one undecided.
 func TestRevisionsThatMisled(t *testing.T) {
 	files, err := filepath.Glob("testdata/revisions/*.jsonl")
 	require.NoError(t, err)
@@ -25,6 +25,11 @@ func TestRevisionsThatMisled(t *testing.T) {
 		require.NoError(t, err, name)
 		require.NoError(t, f.Close())
 		want, _, _ := strings.Cut(filepath.Base(name), "-")
-		require.Equal(t, want, Check(context.Background(), h, Options{}).Verdict.String(), name)
+		verdictOf := func(tiers ...verdict.Tier) string {
+			return Check(context.Background(), h, Options{Tiers: tiers}).Verdict.String()
+		}
+		require.Equal(t, want, verdictOf(), name)
+		require.Equal(t, want, verdictOf(verdict.Porcupine), name)
+		require.Contains(t, []string{want, "undecided"}, verdictOf(verdict.Witness, verdict.Zones, verdict.Search), name)
 	}
 }

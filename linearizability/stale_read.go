@@ -3,6 +3,7 @@ package linearizability
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
@@ -22,6 +23,9 @@ func (k *keyCheck) checkStaleReads(operations []int32) {
 		if earliest == nil {
 			var composed bool
 			if earliest, composed = k.earliestWrites(operations); composed {
+				if k.result.Verdict == verdict.Linearizable {
+					k.delegate("only porcupine checks stale reads next to appends")
+				}
 				return
 			}
 		}
@@ -33,6 +37,12 @@ func (k *keyCheck) checkStaleReads(operations []int32) {
 		k.result.Reason, k.result.Order = "", nil
 		return
 	}
+}
+
+func (c *checker) hasStaleReads(part history.Partition) bool {
+	return slices.ContainsFunc(part.Operations, func(i int32) bool {
+		return c.h.Operations[i].Stale && c.h.Operations[i].Outcome == history.Done
+	})
 }
 
 // earliestWrites returns, for each value, the earliest time at which the key may have held it.

@@ -19,7 +19,7 @@ func (k *keyCheck) runStoreTiers() {
 	k.replay = func(order []int32) error { return spec.Replay(k.p.Ops, order) }
 	if k.tierEnabled(verdict.Witness) {
 		if order, ok := spec.Witness(k.p.Ops); ok {
-			k.accept(verdict.Witness, order)
+			k.acceptStore(spec, verdict.Witness, order)
 			return
 		}
 		k.tierFailures = append(k.tierFailures, witnessFailed)
@@ -38,7 +38,7 @@ func (k *keyCheck) runStoreTiers() {
 	k.result.Steps = found.Steps
 	switch found.Verdict {
 	case verdict.Linearizable:
-		k.accept(verdict.Search, found.Order)
+		k.acceptStore(spec, verdict.Search, found.Order)
 	case verdict.Violation:
 		k.result.Verdict, k.result.Tier = verdict.Violation, verdict.Search
 		why := k.explainLongestOrder(found.Partial)
@@ -49,13 +49,27 @@ func (k *keyCheck) runStoreTiers() {
 	}
 }
 
+// acceptStore is accept, and also notes for porcupine at which revision each write took effect.
+func (k *keyCheck) acceptStore(spec model.Store, tier verdict.Tier, order []int32) {
+	k.accept(tier, order)
+	k.help.Revisions = map[int]uint64{}
+	state := spec.Start()
+	for _, i := range order {
+		before := state.Revision()
+		state, _ = spec.Step(state, k.p.Ops[i])
+		if state.Revision() > before {
+			k.help.Revisions[int(k.p.Index[i])] = uint64(state.Revision())
+		}
+	}
+}
+
 // findEvidentViolation returns a violation that needs no search, or nil. A few writes of unknown
 // outcome can exhaust the search's budget before it reaches such a result.
 func (k *keyCheck) findEvidentViolation() *verdict.Contradiction {
 	if m, ok := firstMissedWrite(k.p.Ops); ok {
 		return new(k.explainMissedWrite(m))
 	}
-	return cmp.Or(k.findReusedRevision(), findUnwrittenValue(k.h))
+	return cmp.Or(k.findReusedRevision(), findUnwrittenValue(k.h, partitions(k.h)[0].Operations))
 }
 
 // explainLongestOrder describes where the longest partial linearization gets stuck: at the

@@ -44,13 +44,16 @@ func (k *keyCheck) checkMultiKey() {
 			"ranges have no meaning when every key holds something at first: the header must not have initial"
 		return
 	case !k.tierEnabled(verdict.Witness):
-		k.tierFailures = append(k.tierFailures, "operations on several keys need the tier witness")
+		k.tierFailures = append(k.tierFailures, "operations on several keys need the tier witness or porcupine")
 		k.reportNoTier()
 		return
 	}
 	found := versions.CheckGuess(k.h, k.budget(), k.o.Guess)
 	k.result.Steps, k.result.Verdict, k.result.Contradiction = found.Steps, found.Verdict, found.Contradiction
+	k.help.Revisions = found.Revisions
 	switch {
+	case found.Unsupported != "":
+		k.delegate(found.Unsupported)
 	case found.Verdict == verdict.Undecided:
 		k.result.Reason = k.undecidedReason(search.Result{End: found.End, Steps: found.Steps}, false)
 	case found.Searched:
@@ -61,18 +64,4 @@ func (k *keyCheck) checkMultiKey() {
 	if k.o.Certificates {
 		k.result.Order = found.Order
 	}
-}
-
-// lacksRevision reports whether o is a result in a multi-key history that can't be checked because
-// it has no revision.
-func (c *checker) lacksRevision(o *history.Operation) bool {
-	return c.multiKey && o.Outcome != history.Unknown && o.Outcome != history.Refused && o.Revision == 0 &&
-		(o.Kind != history.Transact || o.Transaction.Kind == history.Steps &&
-			o.Transaction.Failure == history.NoFailure && !isHistoricalRead(o.Transaction))
-}
-
-// isHistoricalRead reports whether a transaction is a single read of a past revision. Such a read
-// is checked at the revision that it asked for, so its result need not report a revision.
-func isHistoricalRead(t *history.Transaction) bool {
-	return len(t.Then) == 1 && t.Then[0].Kind == history.Get && t.Then[0].Revision > 0
 }

@@ -10,18 +10,15 @@ const (
 	uncheckedRefused         = "refused"
 	uncheckedUnknown         = "read of unknown outcome"
 	uncheckedStaleNoRevision = "stale read without a revision: checked only against what was attempted before it returned"
-	uncheckedNoRevision      = "result without a revision, in a history with operations on several keys"
 	uncheckedStaleNoContract = "stale read without a contract on revisions: checked only against what was attempted before it returned"
 	uncheckedSkipped         = "the check of its key did not start"
 )
 
 // whyUnchecked returns the reason why the check skips an operation, or "" if it checks the
 // operation. All counts in a result come from this function, so that they add up.
-func (c *checker) whyUnchecked(o *history.Operation) string {
+func (c *checker) whyUnchecked(o *history.Operation, result *verdict.KeyResult) string {
 	transaction := o.Kind == history.Transact && o.Transaction != nil
 	switch {
-	case c.lacksRevision(o):
-		return uncheckedNoRevision
 	case o.Outcome == history.Refused:
 		return uncheckedRefused
 	case transaction && o.Outcome == history.Unknown && !o.Transaction.MayWrite():
@@ -30,19 +27,21 @@ func (c *checker) whyUnchecked(o *history.Operation) string {
 		return ""
 	case o.Outcome != history.Done:
 		return uncheckedUnknown
-	case !c.contract || !c.tierEnabled(verdict.Witness) || transaction && !c.multiKey:
+	case c.multiKey || decidedByPorcupine(result):
+		return ""
+	case !c.contract || !c.tierEnabled(verdict.Witness) || transaction:
 		return uncheckedStaleNoContract
-	case o.Revision == 0:
+	case o.Revision == 0 && !c.h.Origin.AlwaysRevision:
 		return uncheckedStaleNoRevision
 	}
 	return "" // a stale read, which is compared with the state at its revision
 }
 
 // countChecked returns how many operations of a partition the check covers.
-func (c *checker) countChecked(part history.Partition) int {
+func (c *checker) countChecked(part history.Partition, result *verdict.KeyResult) int {
 	n := 0
 	for _, i := range part.Operations {
-		if c.whyUnchecked(&c.h.Operations[i]) == "" {
+		if c.whyUnchecked(&c.h.Operations[i], result) == "" {
 			n++
 		}
 	}
@@ -54,7 +53,7 @@ func (c *checker) countUnchecked(parts []history.Partition, results []verdict.Ke
 	counts := map[string]int{}
 	for at, part := range parts {
 		for _, i := range part.Operations {
-			if why := c.whyUnchecked(&c.h.Operations[i]); why != "" {
+			if why := c.whyUnchecked(&c.h.Operations[i], &results[at]); why != "" {
 				counts[why]++
 			} else if results[at].Operations == 0 {
 				counts[uncheckedSkipped]++

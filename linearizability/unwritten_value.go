@@ -12,11 +12,11 @@ import (
 // value is not the initial one, and no put of it that may have taken effect was invoked before the
 // result returned. It returns nil if there is none, and takes linear time. It ignores a key from
 // its first append on, since appends combine values.
-func findUnwrittenValue(h *history.History) *verdict.Contradiction {
+func findUnwrittenValue(h *history.History, partition []int32) *verdict.Contradiction {
 	type keyValue struct{ key, value string }
 	// The loop runs backwards, so that these maps keep the operation that was invoked first.
 	attempted, written, appended := map[keyValue]int32{}, map[keyValue]int32{}, map[string]int64{}
-	for i := int32(len(h.Operations)) - 1; i >= 0; i-- {
+	for _, i := range slices.Backward(partition) {
 		o := &h.Operations[i]
 		addPut := func(key, value string, mayTakeEffect bool) {
 			attempted[keyValue{key, value}] = i
@@ -39,7 +39,7 @@ func findUnwrittenValue(h *history.History) *verdict.Contradiction {
 			})
 		}
 	}
-	for i := range h.Operations {
+	for _, i := range partition {
 		o := &h.Operations[i]
 		for _, p := range observedValues(o) {
 			put, isWritten := written[keyValue{p.Key, p.Value}]
@@ -48,7 +48,7 @@ func findUnwrittenValue(h *history.History) *verdict.Contradiction {
 			if isExplained || history.Of(p.Value) == h.Origin.Initial {
 				continue
 			}
-			kind, reason, set := verdict.Phantom, "which no client wrote", []int32{int32(i)}
+			kind, reason, set := verdict.Phantom, "which no client wrote", []int32{i}
 			if isWritten {
 				kind, reason, set = verdict.FutureRead, "which was written only later", append(set, put)
 			} else if attempt, ok := attempted[keyValue{p.Key, p.Value}]; ok {

@@ -36,7 +36,7 @@ func TestUnwrittenValueAgreesWithBruteForce(t *testing.T) {
 		if seed%5 == 0 {
 			h.Origin.Initial = h.Operations[seed%7].Observed
 		}
-		if why := findUnwrittenValue(h); why != nil {
+		if why := findUnwrittenValue(h, partitions(h)[0].Operations); why != nil {
 			p, err := model.Prepare(h, h.Partitions()[0].Operations)
 			require.NoError(t, err)
 			spec := model.Key{Initial: h.Origin.Initial}
@@ -86,7 +86,7 @@ func TestUnwrittenValueInNestedTransactions(t *testing.T) {
 		h := &history.History{Operations: []history.Operation{c.write, read}}
 		h.Sort()
 		var got verdict.Kind
-		if why := findUnwrittenValue(h); why != nil {
+		if why := findUnwrittenValue(h, partitions(h)[0].Operations); why != nil {
 			got = why.Kind
 		}
 		require.Equal(t, c.want, got, name)

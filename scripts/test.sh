@@ -24,12 +24,13 @@ first="./internal/e2e ./cluster/host ./cmd/lockstep ./chaos/run ./cluster/server
 # They compute in one goroutine, run whole binaries, count allocations, or don't work with cgo.
 unraced=$(any_of 'bench/(report|statistics)' 'chaos/(canary|report)' 'cluster(/client/policy|/replica)?' \
 	'cmd/lockstep(/internal/etcddb)?' 'internal/(e2e|lint)' \
-	'linearizability/(explain|history|internal/generate|model|readers|report|versions|witness|zones)' \
+	'linearizability/(explain|history|internal/.*|model|readers|report|versions|witness|zones)' \
 	sim 'sim/(bugs|fleet|internal/.*|likelihood|plan|shrink|simtest/tutorial|timeline|trace)')
 unraced_tests=Test$(any_of APutAllocatesLittleMoreThanGRPCDoes ChangesAgainstThePlainList ComparisonTable \
 	CostlyRequestsAllocateLittle CrashAtEveryCall EveryThreadGetsTheTimerSlack \
 	LongHistoryTakesLinearTimeAndMemory '(Locks|Tiers)AgreeWithPorcupine' OrderAtSize PlansOfTheSimulator \
-	'Porcupine(Jepsen|KeyValue)Logs' SalvageAgreesWithRecovery SearchAgreesWithExhaustiveSearch)
+	'Porcupine(Jepsen|KeyValue)Logs' PorcupineConfirmsLongHistories SalvageAgreesWithRecovery \
+	SearchAgreesWithExhaustiveSearch SoundHistoriesPass)
 
 # Go's test cache sees the test binary, and the files and variables that it reads, but no other
 # program. So a package is not cached if it or its tests import one of these.

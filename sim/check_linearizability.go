@@ -103,9 +103,15 @@ const SearchSteps = 50_000
 
 // checkLinearizability verifies that the clients' history is linearizable.
 func (w *World) checkLinearizability() {
+	for i, revision := range w.guessRevisions() {
+		w.history.h.Operations[i].Guess = revision
+	}
 	v := linearizability.Check(context.Background(), &w.history.h,
-		linearizability.Options{Workers: 1, Steps: SearchSteps, Guess: w.guessRevisions()})
+		linearizability.Options{Workers: 1, Steps: SearchSteps})
+	w.history.porcupine = v.Porcupine
 	switch {
+	case v.Porcupine == verdict.Disagreed:
+		w.fail("linearizability", "porcupine %s", v.DescribePorcupine())
 	case v.Verdict == verdict.Linearizable || v.Checked == 0 || v.Reason != "":
 		// The history passes, or it has no result to explain.
 	case v.Verdict == verdict.Undecided:

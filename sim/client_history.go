@@ -4,14 +4,16 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // historyRecorder records the clients' history for the linearizability checker. Virtual time makes
 // the timestamps exact.
 type historyRecorder struct {
-	h        history.History
-	outcomes map[string]int
+	h         history.History
+	outcomes  map[string]int
+	porcupine verdict.Confirmation // of the history's verdict
 	// leaderMark is 1 plus the index in h.Marks of the current leader's period in office, or 0 if
 	// there is no leader.
 	leaderMark int
@@ -23,6 +25,7 @@ const finalOperations = 32
 func (r *historyRecorder) init(p *plan.Plan) {
 	r.h.Origin = history.Origin{
 		Format: "lockstep", Store: "lockstep", Seed: p.Seed, HasSeed: true, Revisions: history.Contract,
+		AlwaysRevision: true, Guesses: true,
 	}
 	r.h.Operations = make([]history.Operation, 0, len(p.Operations)+finalOperations)
 	r.outcomes = map[string]int{}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
@@ -39,6 +40,9 @@ type Result struct {
 	Probes     map[string]int // reached probes, counted by name
 	History    *history.History
 	Steps      int // the steps of all nodes
+	// Porcupine is its opinion on the history's verdict. It is empty if there is none: the run failed
+	// before, lost data on purpose, has no completed operation, or is undecided.
+	Porcupine verdict.Confirmation
 }
 
 // World is the state of one run: the cluster, its network and clients, the fault injector and the
@@ -305,7 +309,7 @@ func (w *World) buildResult() Result {
 	return Result{
 		Failure: w.failure, TraceHash: w.eventLog.hash.Sum(), Events: w.events, Simulated: w.now,
 		Operations: len(h.Operations), Outcomes: w.history.outcomes, Faults: w.faults.injected,
-		Probes: w.reachedByName(), History: h, Steps: w.nodeSteps,
+		Probes: w.reachedByName(), History: h, Steps: w.nodeSteps, Porcupine: w.history.porcupine,
 	}
 }
 

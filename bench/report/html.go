@@ -145,7 +145,7 @@ func (r *Report) facts() []fact {
 		{"built with", m.Go},
 	}
 	for _, h := range r.Histories {
-		all = append(all, fact{"history of " + h.Store, h.Verdict})
+		all = append(all, fact{"history of " + h.Store, h.String()})
 	}
 	return all
 }

@@ -47,6 +47,15 @@ type History struct {
 	Store   string `json:"store"` // names of the subjects that used the store
 	Verdict string `json:"verdict"`
 	Checked int    `json:"operations_checked"`
+	// Porcupine is a verdict.Confirmation, and Confirmed counts the operations that it covers.
+	Porcupine string `json:"porcupine,omitempty"`
+	Confirmed int    `json:"operations_confirmed"`
+}
+
+// String returns the verdict, and how much of it porcupine confirmed.
+func (h History) String() string {
+	return fmt.Sprintf("%s, %s operations checked, %s confirmed by porcupine",
+		h.Verdict, human.Thousands(h.Checked), human.Thousands(h.Confirmed))
 }
 
 // Load describes the workload in words.

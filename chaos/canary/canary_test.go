@@ -70,6 +70,7 @@ var canaries = []canary{
 	{"snapshot-not-restored", notLinearizable, "kill,stop", "60s"},
 	{"retry-applied-twice", notLinearizable, "crash,reset", "20s"},
 	lostWrite,
+	{"get-finds-empty-store", notLinearizable, "kill", "10s"},
 	{"future-watch-gets-old-changes", "watches: ", "crash,reset", "10s"},
 	{"time-counted-twice", "ended early", "stop,pause", "20s"},
 	{"sync-does-nothing", "fdatasync", "", ""},

@@ -62,6 +62,8 @@ type Founder struct {
 type Claims struct {
 	Store     string
 	Revisions history.Revisions
+	// AlwaysRevision means that every result has a revision: see history.Origin.
+	AlwaysRevision bool
 	// Conditions means that the store supports conditional writes. Conditions on a key's revision
 	// are used only if the store's results carry revisions.
 	Conditions bool

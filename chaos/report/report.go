@@ -141,6 +141,7 @@ func factsOf(r *run.Result) []fact {
 		{"verification at the end", human.Thousands(r.KeysRead) + " reads"},
 		{"checked", fmt.Sprintf("%s of %s operations on %s keys in %s", human.Thousands(r.Check.Checked),
 			human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), formatDuration(r.CheckTook))},
+		{"porcupine", r.Check.DescribePorcupine()},
 		{"store and its guarantees", r.Options.Driver.Claims().String()},
 	}
 	if r.Options.Plan.Node.LeaseReads && r.Options.Driver.Claims().Store == "lockstep" && len(r.Options.Targets) == 0 {

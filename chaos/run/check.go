@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -49,7 +50,7 @@ func (r *run) checkHistory() error {
 	var guess map[int]uint64
 	if r.coordination != nil {
 		res.Coordination, guess = r.coordination.Check(h)
-		if err := linearizability.WriteGuess(filepath.Join(r.o.Dir, HistoryName), h, guess); err != nil {
+		if err := saveGuess(filepath.Join(r.o.Dir, HistoryName), h, guess); err != nil {
 			return err
 		}
 	}
@@ -62,6 +63,21 @@ func (r *run) checkHistory() error {
 		return r.checkAsEtcd(guess)
 	}
 	return nil
+}
+
+// saveGuess appends the revisions of the writes of unknown outcome to the history's file, so that a
+// copy of it can be checked. It also writes them next to that file, where tools may expect them.
+func saveGuess(name string, h *history.History, guess map[int]uint64) error {
+	var lines []byte
+	for _, i := range slices.Sorted(maps.Keys(guess)) {
+		lines = history.AppendGuess(lines, uint64(i)+1, guess[i]) // the recorder counts from 1
+	}
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_APPEND, 0)
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(lines)
+	return errors.Join(err, file.Close(), linearizability.WriteGuess(name, h, guess))
 }
 
 const (

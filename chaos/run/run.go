@@ -115,7 +115,8 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	defer file.Close()
 	r.recorder, err = linearizability.NewRecorder(file, linearizability.RecorderOptions{Origin: history.Origin{
 		Store: o.Driver.Claims().Store, Command: o.Command, Seed: o.Plan.Seed, HasSeed: true,
-		Revisions: o.Driver.Claims().Revisions, Transactions: o.Driver.Claims().Transactions}})
+		Revisions: o.Driver.Claims().Revisions, Transactions: o.Driver.Claims().Transactions,
+		AlwaysRevision: o.Driver.Claims().AlwaysRevision, Guesses: o.Driver.Claims().Coordination}})
 	if err != nil {
 		return nil, err
 	}

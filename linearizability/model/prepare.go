@@ -26,6 +26,11 @@ func Prepare(h *history.History, indices []int32) (Prepared, error) {
 		if !o.Constrains() {
 			continue
 		}
+		foundEmptyStore := h.Origin.AlwaysRevision && o.Outcome == history.Done && o.Revision == 0
+		if foundEmptyStore && o.Existed == history.NotSaid && o.Kind == history.Delete {
+			o = new(*o)
+			o.Existed = history.No
+		}
 		op := Op{Operation: o}
 		if o.Outcome == history.Done && o.Writes() {
 			op.Wrote = o.Revision

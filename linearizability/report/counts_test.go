@@ -42,7 +42,7 @@ func requireCountsAddUp(t *testing.T, name string, c Checked) {
 	v, tier := r.KeysByVerdict, r.KeysByTier
 	require.Equal(t, c.History.KeyCount(), r.KeyCount, name)
 	require.Equal(t, r.KeyCount, v.Linearizable+v.Violation+v.Undecided, name)
-	require.Equal(t, r.KeyCount, tier.Witness+tier.Zones+tier.Search+tier.None, name)
+	require.Equal(t, r.KeyCount, tier.Witness+tier.Zones+tier.Search+tier.Porcupine+tier.None, name)
 
 	for label, n := range map[string]int{"Operations": r.Operations, "Checked": r.Checked, "Keys": r.KeyCount} {
 		require.Contains(t, junitProperties(c), junitProperty{strings.ToLower(label), strconv.Itoa(n)}, name)

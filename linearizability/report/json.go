@@ -58,6 +58,8 @@ type historyReport struct {
 	Reason         string                `json:"reason,omitempty"`
 	Operations     int                   `json:"operations"`
 	Checked        int                   `json:"checked"`
+	Porcupine      verdict.Confirmation  `json:"porcupine,omitempty"`
+	Confirmed      int                   `json:"confirmed"`
 	Unchecked      []uncheckedCount      `json:"unchecked"`
 	KeyCount       int                   `json:"key_count"`
 	KeysByVerdict  keysByVerdict         `json:"keys_by_verdict"`
@@ -76,10 +78,11 @@ type keysByVerdict struct {
 // keysByTier counts the keys of a history by the checking algorithm (tier) that reached their
 // verdict.
 type keysByTier struct {
-	Witness int `json:"witness"`
-	Zones   int `json:"zones"`
-	Search  int `json:"search"`
-	None    int `json:"none"`
+	Witness   int `json:"witness"`
+	Zones     int `json:"zones"`
+	Search    int `json:"search"`
+	None      int `json:"none"`
+	Porcupine int `json:"porcupine,omitempty"`
 }
 
 // keyReport is the result for one key. Key64 replaces Key if the key is not valid UTF-8.
@@ -88,6 +91,7 @@ type keyReport struct {
 	Key64         []byte               `json:"key64,omitempty"`
 	Verdict       verdict.Verdict      `json:"verdict"`
 	Tier          string               `json:"tier"`
+	Porcupine     verdict.Confirmation `json:"porcupine,omitempty"`
 	Operations    int                  `json:"operations"`
 	Steps         int64                `json:"steps"`
 	Reason        string               `json:"reason,omitempty"`
@@ -139,12 +143,13 @@ func reportOf(c Checked) historyReport {
 		Revisions: revisionsName(o.Revisions), Torn: o.Torn, Untimed: o.Untimed, Command: c.Command,
 		DurationNS: c.Nanoseconds, Verdict: c.verdict(), Reason: c.reason(), Operations: c.Result.Operations,
 		Checked: c.Result.Checked, Unchecked: uncheckedOf(c), KeyCount: n.keys, Contradictions: []contradictionReport{},
-		Keys: []keyReport{},
+		Keys: []keyReport{}, Porcupine: c.Result.Porcupine, Confirmed: c.Result.Confirmed,
 		KeysByVerdict: keysByVerdict{
 			n.verdicts[verdict.Linearizable], n.verdicts[verdict.Violation], n.verdicts[verdict.Undecided],
 		},
 		KeysByTier: keysByTier{
 			n.tiers[verdict.Witness], n.tiers[verdict.Zones], n.tiers[verdict.Search], n.tiers[verdict.NoTier],
+			n.tiers[verdict.Porcupine],
 		},
 	}
 	if o.HasSeed {
@@ -161,7 +166,7 @@ func reportOf(c Checked) historyReport {
 
 func keyOf(h *history.History, k *verdict.KeyResult) keyReport {
 	r := keyReport{Verdict: k.Verdict, Tier: k.Tier.String(), Operations: k.Operations, Steps: k.Steps,
-		Reason: k.Reason, Order: k.Order, PartialOrders: k.Partial}
+		Reason: k.Reason, Order: k.Order, PartialOrders: k.Partial, Porcupine: k.Porcupine}
 	r.Key, r.Key64 = textOf(k.Key)
 	if k.Contradiction != nil {
 		x := contradictionOf(h, k.Contradiction)

@@ -208,6 +208,7 @@ func junitProperties(c Checked) []junitProperty {
 		ps = append(ps, junitProperty{"torn", "true"})
 	}
 	for _, p := range []junitProperty{
+		{"porcupine", string(c.Result.Porcupine)},
 		{"format", o.Format}, {"store", o.Store}, {"run", o.Command}, {"again", c.Command},
 	} {
 		if p.Value != "" {

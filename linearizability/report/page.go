@@ -258,6 +258,11 @@ func facts(c Checked) []fact {
 		{Name: "Keys", Value: human.Thousands(c.counts().keys)},
 		{Name: "Took", Value: formatDuration(c.Nanoseconds)},
 	}
+	if p := c.Result.Porcupine; p != "" {
+		list = append(list, fact{
+			Name: "Porcupine", Value: strings.ReplaceAll(string(p), "-", " "), Hint: "it " + c.Result.DescribePorcupine(),
+		})
+	}
 	if steps := c.counts().steps; steps > 0 {
 		list = append(list, fact{Name: "Search steps", Value: human.Thousands(steps)})
 	}

@@ -135,7 +135,7 @@ func (c Checked) reason() string {
 type keyCounts struct {
 	keys     int
 	verdicts [verdict.Violation + 1]int
-	tiers    [verdict.Search + 1]int
+	tiers    [verdict.Porcupine + 1]int
 	steps    int64
 }
 

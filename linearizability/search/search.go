@@ -16,9 +16,7 @@
 // The size of a cached configuration grows with the number of concurrent operations, not with the
 // length of the history (bitset.go).
 //
-// Every linearization found is verified by a complete replay against the model, even if the caller
-// does not ask for the order. Check confirms a violation with porcupine if that is cheap
-// (porcupine.go).
+// Every linearization found is verified by a complete replay against the model.
 package search
 
 import (
@@ -78,8 +76,7 @@ type Result struct {
 	// Steps counts the steps of the model. It is reproducible unless a deadline or a stop ended the
 	// search.
 	Steps int64
-	// Order is a linearization as indices into ops, if the verdict is Linearizable and it was asked
-	// for.
+	// Order is a linearization as indices into ops, if the verdict is Linearizable.
 	Order []int32
 	// Partial holds the longest partial linearizations, as indices into ops, if the verdict is
 	// Violation and the caller asked for them. It has at most partialsMax, the longest first.
@@ -87,24 +84,20 @@ type Result struct {
 }
 
 // Check decides whether the operations on one key are linearizable. ops must come from
-// model.Prepare, and are not modified. If `orders` is set, the result includes a linearization
-// (Order) or, for a violation that the search found, the longest partial ones (Partial).
+// model.Prepare, and are not modified. If `orders` is set, the result of a violation that the
+// search found includes the longest partial linearizations (Partial).
 func Check(spec model.Key, ops []model.Op, budget Budget, orders bool) Result {
 	if readsUnwrittenValue(spec, ops) {
 		return Result{Verdict: verdict.Violation}
 	}
 	kept := relevantOperations(ops)
 	kept, reads := splitRedundantReads(spec, ops, kept)
-	result := run(newSearcher[model.State](newKeySpecification(spec, ops, kept), ops, kept, budget), reads, orders)
-	if result.Verdict == verdict.Violation && porcupineAccepts(spec, ops) {
-		panic(fmt.Sprintf("search finds no order of %d operations, and porcupine does", len(ops)))
-	}
-	return result
+	return run(newSearcher[model.State](newKeySpecification(spec, ops, kept), ops, kept, budget), reads, orders)
 }
 
 // CheckStore decides whether a partition of transactions is linearizable. ops must come from
-// model.PrepareStore. If `orders` is set, the result includes a linearization (Order) or, for a
-// violation, the longest partial ones (Partial).
+// model.PrepareStore. If `orders` is set, the result of a violation includes the longest partial
+// linearizations (Partial).
 func CheckStore(ops []model.Op, budget Budget, orders bool) Result {
 	spec := storeSpecification{model.StoreFor(ops)}
 	return run(newSearcher[model.StoreState](spec, ops, allIndices(ops), budget), nil, orders)
@@ -120,7 +113,7 @@ func allIndices(ops []model.Op) []int32 {
 
 // run runs a search, verifies the linearization that it finds, and builds the Result. `reads` lists
 // the redundant reads that were left out of the search, and are put back into the order. If
-// `orders` is set, run fills in Result.Order or Result.Partial.
+// `orders` is set, run fills in Result.Partial.
 func run[S any](m *searcher[S], reads []attachedRead, orders bool) Result {
 	end := m.run(nil)
 	result := Result{Steps: m.steps, End: m.end}
@@ -132,9 +125,7 @@ func run[S any](m *searcher[S], reads []attachedRead, orders bool) Result {
 			panic(fmt.Sprintf("search accepted an order of %d of %d operations that is none: %v",
 				len(order), len(m.ops), err))
 		}
-		if orders {
-			result.Order = order
-		}
+		result.Order = order
 	case m.end == Finished:
 		result.Verdict = verdict.Violation
 		if orders {

@@ -64,10 +64,15 @@ const (
 	Zones
 	// Search is the backtracking search for a linearization (package search).
 	Search
+	// Porcupine is porcupine's search with a plain model. It confirms the verdicts of the other
+	// tiers, which together are the fast checker, and decides where they do not apply.
+	Porcupine
 )
 
 // String returns the tier's name.
-func (t Tier) String() string { return [...]string{"none", "witness", "zones", "search"}[t] }
+func (t Tier) String() string {
+	return [...]string{"none", "witness", "zones", "search", "porcupine"}[t]
+}
 
 // MarshalText returns the tier's name.
 func (t Tier) MarshalText() ([]byte, error) { return []byte(t.String()), nil }
@@ -151,6 +156,7 @@ type KeyResult struct {
 	Operations int // the key's share of Result.Checked
 	Verdict    Verdict
 	Tier       Tier
+	Porcupine  Confirmation
 	// Reason says why a key is undecided, and what to do next.
 	Reason string
 	// Contradiction is set for a violation.
@@ -177,6 +183,11 @@ type Result struct {
 	// Operations counts all operations. Checked counts those that a linearization must contain, and
 	// the stale reads that are verified by their revisions.
 	Operations, Checked int
+	// Porcupine is the weakest confirmation of any key or, for a violation, the strongest of a key
+	// with a violation.
+	Porcupine Confirmation
+	// Confirmed counts the checked operations on the keys whose verdict porcupine reached.
+	Confirmed int
 	// Unchecked counts, by reason, all other operations.
 	Unchecked map[string]int
 	// Reason is set if nothing could be checked or no operation is done, and says which.

@@ -31,28 +31,34 @@ type Result struct {
 	// Searched is true if the revisions in the results were not enough for a verdict, so that the
 	// checker searched for the revisions of writes of unknown outcome.
 	Searched bool
-	// End says why the verdict is Undecided.
-	End   search.End
-	Steps int64
+	// Unsupported is set if the verdict is Undecided because the history's revisions do not order
+	// its results, and says which. Otherwise End says why it is Undecided.
+	Unsupported string
+	End         search.End
+	Steps       int64
 	// Contradiction is set for a violation.
 	Contradiction *verdict.Contradiction
 	// Order is a linearization as indices into History.Operations, if the verdict is Linearizable.
 	Order []int32
+	// Revisions maps the writes that took effect without reporting a revision, by index in the
+	// history, to theirs. It is set if all results that have a revision are explained.
+	Revisions map[int]uint64
 }
 
-// Check decides whether a history with a revision contract is linearizable. It ignores results
-// without a revision.
+// Check decides whether a history with a revision contract is linearizable. It does not pass a
+// result without a revision, unless the empty store can have returned it.
 func Check(h *history.History, budget search.Budget) Result { return CheckGuess(h, budget, nil) }
 
 // CheckGuess is Check for a caller that knows more than the clients did. guess maps writes of
 // unknown outcome, by index in the history, to the revisions at which they took effect. If all
 // results are consistent with the guess, no search is needed. Otherwise the guess is ignored.
 func CheckGuess(h *history.History, budget search.Budget, guess map[int]uint64) Result {
+	if slices.ContainsFunc(h.Operations, func(o history.Operation) bool { return o.Revision >= math.MaxInt64 }) {
+		return Result{Unsupported: "a revision is 2^63-1 or higher"}
+	}
 	c := newChecker(h, budget)
 	if len(guess) > 0 && c.guessFits(guess) {
-		r := Result{Verdict: verdict.Linearizable, Steps: c.steps, Order: c.linearization()}
-		c.verifyPlacement()
-		return r
+		return c.accept(Result{Steps: c.steps})
 	}
 	if len(guess) > 0 {
 		c = newChecker(h, budget)
@@ -82,11 +88,27 @@ func CheckGuess(h *history.History, budget search.Budget, guess map[int]uint64) 
 	case bad != nil:
 		r.Verdict = verdict.Violation
 	default:
-		r.Verdict, r.Order = verdict.Linearizable, c.linearization()
-		if len(c.placed) > 0 {
-			c.verifyPlacement()
-		}
+		return c.accept(r)
 	}
+	return r
+}
+
+// accept completes the result of a replay that has succeeded.
+func (c *checker) accept(r Result) Result {
+	r.Revisions = make(map[int]uint64, len(c.placed))
+	for _, p := range c.placed {
+		r.Revisions[int(c.unknown[p.write].op)] = p.revision
+	}
+	if len(c.skipped) > 0 {
+		r.Unsupported = fmt.Sprintf("the result of %s has no revision (%d such results): record one in each, "+
+			`and add "always_revision" to the header if 0 is the empty store`,
+			c.describeOperation(c.skipped[0]), len(c.skipped))
+		return r
+	}
+	if len(c.placed) > 0 {
+		c.verifyPlacement()
+	}
+	r.Verdict, r.Order = verdict.Linearizable, c.linearization()
 	return r
 }
 

@@ -137,6 +137,7 @@ func (c *checker) evaluate(v *event) *conflict {
 	}
 	before := len(c.space.undo)
 	switch {
+	case !accessesKeys(o):
 	case v.step != nil:
 		e.unavailable = o.Transaction.ReadsUnavailable
 		e.checkRead(v.step, v.result)
@@ -483,7 +484,7 @@ func (e *evaluation) delete(s *history.Step, result *history.StepResult) bool {
 
 // checkRead compares the result of a read with the state.
 func (e *evaluation) checkRead(s *history.Step, result *history.StepResult) bool {
-	if result == nil || e.unavailable && len(result.Pairs) == 0 && result.Count == history.NotCounted {
+	if result == nil || e.unavailable && isOmitted(result) {
 		return true
 	}
 	lo, hi := e.space.span(s.Key, s.End)

@@ -42,7 +42,7 @@ func truncate(text string) string {
 // describeOperation returns request, client and revision: "get a by client 3 (revision 10)".
 func (c *checker) describeOperation(i int32) string {
 	text := c.describeCall(i) + " by " + c.clientName(i)
-	if o := &c.h.Operations[i]; o.Revision != 0 {
+	if o := &c.h.Operations[i]; o.Revision != 0 || c.h.Origin.AlwaysRevision && accessesKeys(o) {
 		text += fmt.Sprintf(" (revision %d)", o.Revision)
 	}
 	return text

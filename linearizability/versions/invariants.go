@@ -14,6 +14,9 @@ import (
 // backwards in real time, and a read of a compacted revision.
 func (c *checker) checkInvariants() *verdict.Contradiction {
 	for i := range c.h.Operations {
+		if why := c.checkOwnRevisions(int32(i)); why != nil {
+			return why
+		}
 		if o := &c.h.Operations[i]; o.Kind == history.Transact && o.Outcome == history.Done {
 			if why := c.checkRangeShape(int32(i), o.Transaction.Ran(), o.Transaction.Results); why != nil {
 				return why
@@ -37,6 +40,46 @@ func (c *checker) checkInvariants() *verdict.Contradiction {
 		return why
 	}
 	return c.checkCompactions()
+}
+
+// checkOwnRevisions finds a result whose revisions contradict each other, or its request.
+func (c *checker) checkOwnRevisions(op int32) *verdict.Contradiction {
+	o := &c.h.Operations[op]
+	wrote := changeOf(o) == changesKeys
+	hasRevision := o.Revision != 0 || c.h.Origin.AlwaysRevision
+	observedAbsence := (o.Kind == history.Get || o.HasObserved) && !o.Observed.Present
+	wrong := ""
+	switch {
+	case wrote && hasRevision && o.Revision == 0:
+		wrong = "wrote at revision 0, which is that of the empty store"
+	case observedAbsence && o.KeyRevision != 0:
+		wrong = fmt.Sprintf("found no key, but reports its revision as %d", o.KeyRevision)
+	case !accessesKeys(o) && o.Transaction.Kind == history.Steps && !canFail(o):
+		wrong = fmt.Sprintf("failed (%s), but asked for no such revision", o.Result())
+	}
+	forEachPastRead(o, func(s *history.Step, _ *history.StepResult) {
+		unwritten := uint64(s.Revision) > o.Revision || wrote && uint64(s.Revision) == o.Revision
+		if hasRevision && unwritten {
+			wrong = fmt.Sprintf("read revision %d before the store had reached it", s.Revision)
+		}
+	})
+	if wrong == "" {
+		return nil
+	}
+	return c.contradiction(verdict.RevisionMismatch, c.describeOperation(op)+" "+wrong, op)
+}
+
+// canFail reports whether a transaction asks for a revision to which its failure can apply.
+func canFail(o *history.Operation) (found bool) {
+	t := o.Transaction
+	forEachStep(slices.Concat(t.Then, t.Else), func(s *history.Step) {
+		if t.Failure == history.FutureRevision {
+			found = found || uint64(s.Revision) > o.Revision
+		} else if s.Revision > 0 {
+			found = found || t.Oldest == 0 || s.Revision < t.Oldest
+		}
+	})
+	return found
 }
 
 // checkRangeShape finds a range read that returned keys outside its range, twice, out of order, or
@@ -186,8 +229,8 @@ func (c *checker) checkCompactions() *verdict.Contradiction {
 		}
 		t, lowest, highest := o.Transaction, int64(0), int64(0)
 		if t.Failure == history.NoFailure {
-			forEachResult(t.Ran(), t.Results, func(s *history.Step, _ *history.StepResult) {
-				if s.Revision > 0 && (lowest == 0 || s.Revision < lowest) {
+			forEachPastRead(o, func(s *history.Step, _ *history.StepResult) {
+				if lowest == 0 || s.Revision < lowest {
 					lowest = s.Revision
 				}
 			})

@@ -187,58 +187,92 @@ func forEachPair(ran []history.Step, results []history.StepResult, f func(*histo
 func (c *checker) prepare() {
 	ops := c.h.Operations
 	c.floors = computeFloors(ops)
+	c.space = newKeyspace(c.allKeys(), false)
+	c.lastSeen, c.lastAbsent = make([]observation, len(c.space.names)), make([]uint64, len(c.space.names))
 	for i := range ops {
-		o := &ops[i]
-		switch {
-		case o.Outcome == history.Refused ||
-			o.Kind == history.Transact && o.Outcome == history.Done && o.Transaction.Failure != history.NoFailure:
-			continue
-		case o.Kind == history.Transact && o.Transaction.Kind != history.Steps:
-			continue
-		case o.Outcome == history.Unknown || o.Revision == 0 && changeOf(o) != changesNothing:
-			if o.Kind != history.Get && (o.Kind != history.Transact || o.Transaction.MayWrite()) {
-				c.unknown = append(c.unknown, unknownWrite{op: int32(i), floor: c.floors[i].revision})
-			}
-			continue
-		}
-		if o.Kind == history.Transact {
-			forEachResult(o.Transaction.Ran(), o.Transaction.Results, func(s *history.Step, r *history.StepResult) {
-				if s.Kind == history.Get && s.Revision > 0 {
-					c.events = append(c.events, event{
-						at: uint64(s.Revision), op: int32(i), reads: true, step: s, result: r,
-					})
-				}
-			})
-			if isHistoricalRead(o) {
-				continue
-			}
-		}
-		if o.Revision != 0 {
-			c.events = append(c.events, event{
-				at: o.Revision, op: int32(i), reads: changeOf(o) != changesKeys, maybeWrites: changeOf(o) == mayChange,
-			})
-		}
+		c.addOperation(int32(i))
 	}
+	c.space.undoable = len(c.unknown) > 0
 	slices.SortFunc(c.events, func(a, b event) int {
 		return cmp.Or(cmp.Compare(a.position(), b.position()),
 			cmp.Compare(boolToInt(!a.maybeWrites), boolToInt(!b.maybeWrites)),
 			cmp.Compare(ops[a.op].Invoke, ops[b.op].Invoke), cmp.Compare(a.op, b.op))
 	})
-	c.space = newKeyspace(c.allKeys(), len(c.unknown) > 0)
-	c.lastSeen, c.lastAbsent = make([]observation, len(c.space.names)), make([]uint64, len(c.space.names))
+}
+
+// addOperation adds an operation to c.events, c.unknown and c.skipped, as it needs.
+func (c *checker) addOperation(i int32) {
+	o := &c.h.Operations[i]
+	asUnknown := unknownWrite{op: i, floor: c.floors[i].revision}
+	switch {
+	case o.Outcome == history.Refused, !accessesKeys(o) && o.Revision == 0:
+		return
+	case o.Outcome == history.Unknown:
+		if o.Writes() {
+			c.unknown = append(c.unknown, asUnknown)
+		}
+		return
+	}
+	isNested := func(s history.Step) bool { return s.Nested != nil }
+	if t := o.Transaction; t != nil && t.ReadsUnavailable && slices.ContainsFunc(t.Ran(), isNested) {
+		c.hiddenBranches = append(c.hiddenBranches, i)
+	}
+	readsPast := false
+	forEachPastRead(o, func(s *history.Step, r *history.StepResult) {
+		c.events = append(c.events, event{at: uint64(s.Revision), op: i, reads: true, step: s, result: r})
+		readsPast = true
+	})
+	v := event{at: o.Revision, op: i, reads: changeOf(o) != changesKeys, maybeWrites: changeOf(o) == mayChange}
+	mayBeFirst := v.reads && !readsPast && (o.Stale || c.floors[i].revision == 0)
+	switch {
+	case isHistoricalRead(o):
+	case o.Revision != 0 || c.h.Origin.AlwaysRevision:
+		c.events = append(c.events, v)
+	case changeOf(o) != changesNothing:
+		c.unknown = append(c.unknown, asUnknown)
+		c.skipped = append(c.skipped, i)
+	case mayBeFirst && c.evaluate(&v) == nil: // the replay has not begun, so the store is empty
+		c.events = append(c.events, v)
+	default:
+		c.skipped = append(c.skipped, i)
+	}
+}
+
+// accessesKeys is false for a compaction, and for a transaction with a failure.
+func accessesKeys(o *history.Operation) bool {
+	t := o.Transaction
+	return t == nil || t.Kind == history.Steps && t.Failure == history.NoFailure
+}
+
+// forEachPastRead calls f with each read of a past revision whose result the client got.
+func forEachPastRead(o *history.Operation, f func(*history.Step, *history.StepResult)) {
+	if t := o.Transaction; t != nil {
+		forEachResult(t.Ran(), t.Results, func(s *history.Step, r *history.StepResult) {
+			if s.Kind == history.Get && s.Revision > 0 && !(t.ReadsUnavailable && isOmitted(r)) {
+				f(s, r)
+			}
+		})
+	}
+}
+
+// isOmitted reports whether the result of a read has no fields.
+func isOmitted(r *history.StepResult) bool {
+	return len(r.Pairs) == 0 && r.Count == history.NotCounted && !r.More
 }
 
 // isHistoricalRead reports whether an operation is only a read of a past revision, and its result
-// does not report a newer one. Such a read may be linearized at any time.
+// does not report another one. Such a read may be linearized at any time.
 func isHistoricalRead(o *history.Operation) bool {
 	t := o.Transaction
-	return t.Kind == history.Steps && t.Failure == history.NoFailure && len(t.Compares) == 0 && len(t.Then) == 1 &&
-		t.Then[0].Kind == history.Get && t.Then[0].Revision > 0 && o.Revision <= uint64(t.Then[0].Revision)
+	if t == nil || !t.Succeeded || len(t.Compares) > 0 || len(t.Then) != 1 || t.Then[0].Revision <= 0 {
+		return false
+	}
+	return o.Revision == 0 || o.Revision == uint64(t.Then[0].Revision)
 }
 
 // allKeys returns the distinct keys that the history mentions.
 func (c *checker) allKeys() []string {
-	known := map[string]struct{}{}
+	known := map[string]struct{}{"": {}} // a conflict that concerns no key refers to the first
 	add := func(key string) { known[key] = struct{}{} }
 	for i := range c.h.Operations {
 		o := &c.h.Operations[i]
@@ -265,10 +299,12 @@ func provenRevision(o *history.Operation) uint64 {
 	if o.Outcome != history.Done && o.Outcome != history.ConditionFailed {
 		return 0
 	}
-	if o.Kind == history.Transact && isHistoricalRead(o) {
-		return uint64(o.Transaction.Then[0].Revision)
+	if !isHistoricalRead(o) {
+		return o.Revision
 	}
-	return o.Revision
+	read := uint64(0)
+	forEachPastRead(o, func(s *history.Step, _ *history.StepResult) { read = uint64(s.Revision) })
+	return read
 }
 
 // computeFloors returns, for each operation, the newest revision among the results that returned

@@ -21,6 +21,10 @@ type checker struct {
 	events       []event
 	unknown      []unknownWrite
 	unknownByKey unknownIndex
+	// skipped are the operations whose results the replay does not check, for lack of a revision.
+	skipped []int32
+	// hiddenBranches are the transactions whose results may omit which nested branches ran.
+	hiddenBranches []int32
 	// claims are the key versions that results show at a mod revision that belongs to no
 	// acknowledged write, sorted by revision.
 	claims []claim

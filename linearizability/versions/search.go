@@ -3,6 +3,8 @@ package versions
 import (
 	"cmp"
 	"slices"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
 const (
@@ -165,9 +167,33 @@ func (c *checker) isUnfixable(bad *conflict) bool {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(c.candidateWrites(bad.lo, bad.hi, bad.fix), func(i int32) bool {
-		return c.taken.nextFree(max(bad.low, c.unknown[i].floor)+1) <= bad.high
+	low, high, fix := bad.low, bad.high, bad.fix
+	if c.dependsOnOlderWrites(bad) {
+		low, high, fix = 0, bad.at, fixByAnyWrite
+	}
+	if slices.ContainsFunc(c.hiddenBranches, func(op int32) bool {
+		at := c.h.Operations[op].Revision
+		return low <= at && at <= bad.at && c.mayWriteRange(op, bad.lo, bad.hi)
+	}) {
+		return false // a write of another key may change what that transaction wrote
+	}
+	return !slices.ContainsFunc(c.candidateWrites(bad.lo, bad.hi, fix), func(i int32) bool {
+		return c.taken.nextFree(max(low, c.unknown[i].floor)+1) <= high
 	})
+}
+
+// dependsOnOlderWrites reports whether a mismatch may concern something that the last write of a
+// key does not determine: its version, its create revision, or the result of an append.
+func (c *checker) dependsOnOlderWrites(bad *conflict) bool {
+	isCumulative := func(x *history.Compare) bool {
+		return x.Target == history.Version || x.Target == history.CreateRevision
+	}
+	for k := bad.lo; k < bad.hi; k++ {
+		if by := c.space.entries[k].by; by != none && c.h.Operations[by].Kind == history.Append {
+			return true
+		}
+	}
+	return bad.conflictReason == wrongMetadata || slices.ContainsFunc(bad.compares, isCumulative)
 }
 
 // mayWriteRange reports whether an operation may write a key in [lo, hi).
@@ -176,12 +202,12 @@ func (c *checker) mayWriteRange(op, lo, hi int32) (found bool) {
 	return found
 }
 
-// isClaimed reports whether a result confirms that a write of unknown outcome wrote the key at
-// e.mod, its mod revision in the replay.
+// isClaimed reports whether a result confirms that a write of unknown outcome wrote the key's value
+// at e.mod, its mod revision in the replay.
 func (c *checker) isClaimed(key int32, e *entry) bool {
 	i, _ := slices.BinarySearchFunc(c.claims, e.mod, func(x claim, r uint64) int { return cmp.Compare(x.revision, r) })
 	for ; e.present && i < len(c.claims) && c.claims[i].revision == e.mod; i++ {
-		if c.claims[i].key == key {
+		if c.claims[i].key == key && !c.claims[i].keyOnly {
 			return true
 		}
 	}

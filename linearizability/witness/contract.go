@@ -2,6 +2,7 @@ package witness
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -26,6 +27,7 @@ func Contract(h *history.History) []verdict.Contradiction {
 	}
 	l := newContractChecker(h)
 	l.checkUniqueRevisions()
+	l.checkEmptyStore()
 	for _, part := range h.Partitions() {
 		l.checkKey(part)
 	}
@@ -130,6 +132,27 @@ func (l *contractChecker) checkUniqueRevisions() {
 		kept = append(kept, g)
 	}
 	l.writes = kept
+}
+
+// checkEmptyStore checks the results with revision 0, if that means the empty store.
+func (l *contractChecker) checkEmptyStore() {
+	for i := range l.Operations {
+		o, f := &l.Operations[i], l.floors[i]
+		if !l.Origin.AlwaysRevision || !hasResult(o) || o.Revision != 0 {
+			continue
+		}
+		needsKey, _ := impliedPresence(o.Condition)
+		fitsEmptyStore := changeOf(o) != changesKey && !o.Observed.Present && o.KeyRevision == 0 &&
+			needsKey == (o.Outcome == history.ConditionFailed)
+		text := fmt.Sprintf("%s by %s has revision 0, that of the empty store", o.KeyedCall(), l.ClientName(o.Client))
+		switch {
+		case !fitsEmptyStore:
+			l.report(verdict.RevisionMismatch, int32(i), text+", but the result "+o.Result())
+		case f.by != none && !o.Stale:
+			l.report(verdict.RevisionBackwards, int32(i), fmt.Sprintf("%s, after %s had been shown revision %d",
+				text, l.ClientName(l.Operations[f.by].Client), f.revision), f.by)
+		}
+	}
 }
 
 // writerOf returns the known write with a revision, or none.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
 // The kinds of failures that are detected from outside a run. Package sim defines the others.
@@ -44,13 +46,14 @@ type Report struct {
 	Failure   *Failure `json:"failure,omitempty"`
 	TraceHash uint64   `json:"trace_hash"`
 	// Events counts the scheduled events that ran. Each may cause any number of trace events.
-	Events     uint64         `json:"events"`
-	Simulated  int64          `json:"simulated"` // nanoseconds
-	Operations int            `json:"operations"`
-	Steps      int            `json:"steps"`
-	Outcomes   map[string]int `json:"outcomes,omitempty"`
-	Faults     map[string]int `json:"faults,omitempty"`
-	Probes     map[string]int `json:"probes,omitempty"`
+	Events     uint64               `json:"events"`
+	Simulated  int64                `json:"simulated"` // nanoseconds
+	Operations int                  `json:"operations"`
+	Steps      int                  `json:"steps"`
+	Outcomes   map[string]int       `json:"outcomes,omitempty"`
+	Faults     map[string]int       `json:"faults,omitempty"`
+	Probes     map[string]int       `json:"probes,omitempty"`
+	Porcupine  verdict.Confirmation `json:"porcupine,omitempty"`
 	// Nanoseconds is the real time that the run took.
 	Nanoseconds int64 `json:"nanoseconds"`
 	// CPU is the user and system time that a worker spent on the run. It is 0 if the run had no

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim"
 )
 
@@ -47,6 +48,7 @@ type Summary struct {
 	Outcomes    map[string]int
 	Faults      map[string]int
 	Probes      map[string]int
+	Porcupine   verdict.Tally
 	Failures    []Found // sorted by seed
 	last        Report  // of the highest seed
 }
@@ -81,6 +83,7 @@ func (s *Summary) add(r Report) {
 	s.Injected += addCounts(s.Faults, r.Faults)
 	addCounts(s.Outcomes, r.Outcomes)
 	addCounts(s.Probes, r.Probes)
+	s.Porcupine.Add(r.Seed, r.Porcupine)
 	if took := time.Duration(r.Nanoseconds); took > s.SlowestTime {
 		s.Slowest, s.SlowestTime = r.Seed, took
 	}

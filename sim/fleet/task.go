@@ -104,6 +104,7 @@ func reportOf(result *sim.Result) Report {
 	r := Report{
 		TraceHash: result.TraceHash, Events: result.Events, Simulated: result.Simulated, Operations: result.Operations,
 		Steps: result.Steps, Outcomes: result.Outcomes, Faults: result.Faults, Probes: result.Probes,
+		Porcupine: result.Porcupine,
 	}
 	if f := result.Failure; f != nil {
 		r.Failure = &Failure{Kind: f.Kind, Message: f.Message, At: f.At, Contradiction: f.Contradiction}

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
 // listedSeedsMax is how many seeds the verdict lists for each check. --json has all of them.
@@ -30,6 +31,7 @@ type summary struct {
 	Failed      int           `json:"failed"`
 	Repeated    int           `json:"repeated"`
 	Unchecked   int           `json:"unchecked"` // seeds in which a check had too little evidence
+	Porcupine   verdict.Tally `json:"porcupine"`
 	Virtual     time.Duration `json:"virtual_ns"`
 	Operations  int           `json:"operations"`
 	Faults      int           `json:"faults"`
@@ -53,6 +55,7 @@ func (s *summary) add(r *result) {
 	s.Seeds++
 	s.Failed += min(1, len(r.Failures))
 	s.Unchecked += min(1, len(r.Unchecked))
+	s.Porcupine.Add(r.seed, r.Porcupine)
 	if r.twice {
 		s.Repeated++
 	}
@@ -170,6 +173,9 @@ func (c *command) printTotals(last *result, elapsed time.Duration) {
 			human.Count(s.Operations, "operation"), human.Count(s.Faults, "fault"))
 		c.printf("time       %.1f s; per CPU second %.2f seeds, %.0f virtual seconds and %.0f operations\n",
 			elapsed.Seconds(), float64(s.Seeds)/cpu, s.Virtual.Seconds()/cpu, float64(s.Operations)/cpu)
+	}
+	if s.Porcupine.Checked > 0 {
+		c.printf("porcupine  %s\n", s.Porcupine)
 	}
 	if c.single && s.Unchecked > 0 {
 		c.printf("unchecked  %s\n", strings.Join(last.Unchecked, "\n           "))

@@ -96,7 +96,8 @@ func (t *testbed) checkHistories(ctx context.Context) (failed, err error) {
 			return nil, exit.Wrap(exit.Failure, "see "+t.dir, err)
 		}
 		t.report.Histories = append(t.report.Histories,
-			benchreport.History{Store: h.name, Verdict: r.Verdict.String(), Checked: r.Checked})
+			benchreport.History{Store: h.name, Verdict: r.Verdict.String(), Checked: r.Checked,
+				Porcupine: string(r.Porcupine), Confirmed: r.Confirmed})
 		violation = cmp.Or(violation, exit.Wrap(exit.Failure, "see "+page,
 			errorIf(r.Verdict == verdict.Violation, "the history of %s is not linearizable", h.name)))
 		undecided = cmp.Or(undecided, exit.Wrap(exit.Undecided, "see "+page,

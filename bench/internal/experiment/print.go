@@ -195,7 +195,7 @@ func (t *testbed) printFooter() {
 			"`lockstep check %s` checks them\n", quote.Word(t.dir))
 	}
 	for _, h := range t.report.Histories {
-		fmt.Fprintf(t.out, "history of %s: %s, %s operations checked\n", h.Store, h.Verdict, human.Thousands(h.Checked))
+		fmt.Fprintf(t.out, "history of %s: %s\n", h.Store, h)
 	}
 	for _, s := range t.subjects {
 		if t.check && t.report.Cut == "" && !s.Driver.Server.Stores() {

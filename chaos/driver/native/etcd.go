@@ -16,6 +16,7 @@ func (e Etcd) Claims() driver.Claims {
 	c := e.Clients.Claims()
 	c.Store, c.Orderly = e.Native.Claims().Store, true
 	c.Transactions, c.Coordination, c.EtcdAPI = true, true, true
+	c.AlwaysRevision = true
 	return c
 }
 

@@ -75,7 +75,8 @@ func New(binary, cluster string, flags []string) *Native {
 
 // Claims returns the guarantees of docs/concepts.md.
 func (n *Native) Claims() driver.Claims {
-	return driver.Claims{Store: "lockstep", Revisions: history.Contract, Conditions: true, Stale: true,
+	return driver.Claims{Store: "lockstep", Revisions: history.Contract, AlwaysRevision: true,
+		Conditions: true, Stale: true,
 		ExactlyOnce: true, Orderly: true, Transactions: true, Coordination: true}
 }
 

@@ -7,7 +7,7 @@ const ICONS = {
   nothing: () => [svg("circle", {cx: 8, cy: 8, r: 6, "stroke-dasharray": "3 2"})],
 };
 const SEVERITY = {violation: 0, undecided: 1, linearizable: 2, nothing: 3};
-const METHODS = {witness: "by revisions", zones: "by unique values", search: "by search", none: "–"};
+const METHODS = {witness: "by revisions", zones: "by unique values", search: "by search", porcupine: "by porcupine", none: "–"};
 const PAGE_ROWS = 200;
 
 function setUpKeys(host) {

@@ -55,6 +55,7 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	row("check", "%s: %s of %s operations checked, on %s keys, in %v", r.Check.Verdict,
 		human.Thousands(r.Check.Checked), human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()),
 		roundDuration(r.CheckTook))
+	row("porcupine", "%s", r.Check.DescribePorcupine())
 	for _, c := range r.Checks() {
 		row(c.Name, "%s: %s", c.Verdict, c.Detail)
 	}
@@ -167,6 +168,8 @@ type summaryJSON struct {
 	Contended      int                        `json:"contended"`
 	KeysRead       int                        `json:"reads_at_the_end"`
 	CheckedVerdict string                     `json:"history_verdict"`
+	Porcupine      string                     `json:"porcupine,omitempty"`
+	Confirmed      int                        `json:"confirmed"`
 	Faults         []run.Kind                 `json:"faults"`
 	Replacements   run.Replacements           `json:"replacements"`
 	Usage          []run.Usage                `json:"usage"`
@@ -192,6 +195,7 @@ func newSummaryJSON(r *run.Result, dir string) summaryJSON {
 		MedianNS: r.Load.Total.Latencies.Quantile(.5), P99NS: r.Load.Total.Latencies.Quantile(.99),
 		LongestNS: r.Load.Longest.Length(), WorstRecovery: r.WorstRecovery(), Contended: r.Contended,
 		KeysRead: r.KeysRead, CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage,
+		Porcupine: string(r.Check.Porcupine), Confirmed: r.Check.Confirmed,
 		EtcdVerdict: etcd, LeaderChanges: r.LeaderChanges(), Slowdown: r.Slowdown(),
 		Replacements: r.Replacements(), Report: r.Coordination}
 }

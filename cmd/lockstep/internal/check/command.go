@@ -31,9 +31,10 @@ To record a history of your own store, see
 ` + manual.URL + `walkthroughs/check-your-store.md
 
 The column TIER names the method that decided a key. They are tried in this order:
-  witness  verifies the order that the store's revisions suggest
-  zones    compares the times of writes and reads, if no value is written twice
-  search   tries possible orders, until it has used up --budget
+  witness    verifies the order that the store's revisions suggest
+  zones      compares the times of writes and reads, if no value is written twice
+  search     tries possible orders, until it has used up --budget
+  porcupine  confirms their verdict with a model of its own, and decides where they don't apply
 
 Writes of unknown outcome make the search long in a history with transactions or ranges. If you know
 their revisions, list them in FILE.guess: {"4":2} means that the write invoked in line 4 took effect
@@ -42,7 +43,8 @@ at revision 2. A guess is ignored unless it explains every result.
 Exit codes (1 takes precedence over 65, and 65 over 2):
   0   all histories are linearizable
   1   a history is not linearizable
-  2   a history is undecided: the search reached its budget, or no operation is done
+  2   a history is undecided: the search reached its budget, no operation is done, or
+      porcupine disagrees
   65  a file can't be read`,
 		Example: `  lockstep check history.jsonl
   lockstep check --html report.html store/latest/history.edn
@@ -66,7 +68,7 @@ Exit codes (1 takes precedence over 65, and 65 over 2):
 	input.AllowEmpty(f, "initial") // keys may start as the empty string
 	f.Var(&s.Budget, "budget", "limit the search to a time per history, a number of steps per key, or both, "+
 		"as in 30s,50000000 (default: no time limit, 5000000 steps)")
-	f.Var(&s.Tiers, "tiers", "use only these methods: witness, zones, search (default: all)")
+	f.Var(&s.Tiers, "tiers", "use only these methods: witness, zones, search, porcupine (default: all)")
 	f.IntVar(&s.Workers, "workers", 0, "how many keys to check at once (default: one per CPU)")
 	input.PathVar(f, &s.HTML, "html", "",
 		"write an HTML report to this file (- for stdout), or to this directory if there are several histories")

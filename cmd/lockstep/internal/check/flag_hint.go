@@ -19,7 +19,7 @@ const recheckTimeDefault = 10 * time.Second
 // linearizable, or "". It checks the history again, so that it never suggests a flag in vain.
 func (s *settings) flagHint(ctx context.Context, c fileResult) string {
 	first := slices.IndexFunc(c.Result.Keys, func(k verdict.KeyResult) bool { return k.Contradiction != nil })
-	if first < 0 {
+	if first < 0 || c.History.Origin.AlwaysRevision { // such a store begins empty
 		return ""
 	}
 	ctx, cancel := context.WithTimeout(ctx, cmp.Or(s.Budget.Time, recheckTimeDefault))

@@ -86,6 +86,9 @@ func historyNotes(c fileResult) []string {
 	if c.Result.Reason != "" {
 		lines = append(lines, c.Result.Reason)
 	}
+	if c.Result.Porcupine != "" {
+		lines = append(lines, "porcupine "+c.Result.DescribePorcupine())
+	}
 	if c.History.Origin.Torn {
 		lines = append(lines,
 			"the file ends in the middle of a record, as it does when its writer was killed; what precedes was checked")

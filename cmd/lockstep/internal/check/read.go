@@ -26,6 +26,7 @@ func (s *settings) readHistory(ctx context.Context, name string, p *progressMete
 	h.Origin.File = name
 	if s.InitialGiven {
 		h.Origin.Initial = history.Of(s.Initial)
+		h.Origin.AlwaysRevision = false // the store was never empty
 	}
 	return h, nil
 }

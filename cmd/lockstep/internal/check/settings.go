@@ -80,7 +80,7 @@ func (b *budgetFlag) Set(s string) error {
 // tiersFlag is the value of --tiers: the checking algorithms that may be used.
 type tiersFlag []verdict.Tier
 
-var allTiers = []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search}
+var allTiers = []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search, verdict.Porcupine}
 
 // String implements pflag.Value.
 func (t *tiersFlag) String() string {
@@ -102,7 +102,7 @@ func (t *tiersFlag) Set(s string) error {
 			return strings.EqualFold(tier.String(), strings.TrimSpace(name))
 		})
 		if i < 0 {
-			return fmt.Errorf("unknown tier %q: use witness, zones, search, or several with commas", name)
+			return fmt.Errorf("unknown tier %q: use witness, zones, search, porcupine, or several with commas", name)
 		}
 		*t = append(*t, allTiers[i])
 	}

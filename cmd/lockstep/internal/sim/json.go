@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 
@@ -27,6 +28,7 @@ type summaryJSON struct {
 	Outcomes    map[string]int `json:"outcomes"`
 	Faults      map[string]int `json:"faults"`
 	Probes      map[string]int `json:"probes"`
+	Porcupine   verdict.Tally  `json:"porcupine"`
 	Unreached   []string       `json:"probes_not_reached"`
 	Slowest     slowestJSON    `json:"slowest"`
 	// Twice counts the seeds that were run twice, to check determinism.
@@ -60,7 +62,8 @@ func (s *settings) writeSummaryJSON(sum *fleet.Summary) error {
 		Interrupted: sum.Interrupted, Failures: []failureJSON{}, Unreached: []string{}, Wall: sum.Wall.Seconds(),
 		Simulated: sum.Simulated.Seconds(), CPU: sum.CPU.Seconds(), Events: sum.Events, Steps: sum.Steps,
 		Operations: sum.Operations, Outcomes: sum.Outcomes, Faults: faultCounts(sum), Probes: sum.Probes,
-		Slowest: slowestJSON{sum.Slowest, sum.SlowestTime.Seconds()}, Twice: sum.Twice,
+		Porcupine: sum.Porcupine,
+		Slowest:   slowestJSON{sum.Slowest, sum.SlowestTime.Seconds()}, Twice: sum.Twice,
 	}
 	for _, p := range sum.Unreached() {
 		j.Unreached = append(j.Unreached, p.Name)

@@ -78,6 +78,7 @@ func (s *settings) printSummary(sum *fleet.Summary, err error) {
 			len(sum.Probes), len(sum.Probes)+len(sum.Unreached()))
 		if sum.Counts.Failures == 0 {
 			row("checked", "Raft's invariants after every step, every response, and linearizability")
+			row("porcupine", "%s", sum.Porcupine)
 		}
 		if len(sum.Failures) > failuresShownMax {
 			row("failed", "%s", formatFailedSeeds(sum.Failures))
@@ -92,6 +93,7 @@ func (s *settings) printSummary(sum *fleet.Summary, err error) {
 		sum.Simulated.Round(time.Second), human.Thousands(uint64(sum.Simulated.Seconds()/wall)))
 	row("events", "%s, %s/s", human.Thousands(sum.Events), human.Thousands(uint64(float64(sum.Events)/wall)))
 	row("operations", "%s: %s", human.Thousands(sum.Operations), formatCounts(sum.Outcomes))
+	row("porcupine", "%s", sum.Porcupine)
 	row("twice", "%s ran in two processes each, to compare", human.Count(sum.Twice, "seed"))
 	row("slowest", "seed %d, %.2f s", sum.Slowest, sum.SlowestTime.Seconds())
 	t.Flush()
@@ -185,6 +187,11 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	}
 	fmt.Fprintf(out, "  %s: %s\n", human.Count(sum.Injected, "fault"), formatCounts(sum.Faults))
 	printBackgroundFaults(out, "  ", r.Plan)
+	if sum.Porcupine.Checked > 0 {
+		fmt.Fprintf(out, "  porcupine %s\n", sum.Porcupine)
+	} else if sum.Undecided() > 0 {
+		fmt.Fprintln(out, "  the history is undecided; each response was still compared with the committed log")
+	}
 	if r.Dir != "" {
 		fmt.Fprintf(out, "  see %s\n", r.Dir)
 	}

@@ -2,7 +2,11 @@
 // it.
 package outcome
 
-import "time"
+import (
+	"time"
+
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+)
 
 // The files that a run writes into its directory if it is asked for a report.
 const (
@@ -19,10 +23,11 @@ type Outcome struct {
 	// Setup describes the drawn cluster in a few words.
 	Setup string `json:"setup"`
 	// Workloads names the workloads that ran next to chaos's key-value clients.
-	Workloads  []string      `json:"workloads"`
-	Virtual    time.Duration `json:"virtual_ns"`
-	Operations int           `json:"operations"`
-	Faults     int           `json:"faults"` // that were injected
+	Workloads  []string             `json:"workloads"`
+	Virtual    time.Duration        `json:"virtual_ns"`
+	Operations int                  `json:"operations"`
+	Faults     int                  `json:"faults"` // that were injected
+	Porcupine  verdict.Confirmation `json:"porcupine,omitempty"`
 	// Each failure begins with the name of its check and a colon.
 	Failures []string `json:"failures,omitempty"`
 	// Unchecked says why a check had too little evidence. That is no failure of one seed.

@@ -28,6 +28,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/linearizability/report"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/workloads"
@@ -126,7 +127,10 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 	})
 	out.Virtual, out.Operations = time.Since(began), sim.clients.Operations()
 	if result != nil {
-		out.Unchecked = result.Unchecked
+		out.Unchecked, out.Porcupine = result.Unchecked, result.Check.Porcupine
+		if out.Porcupine == verdict.Disagreed {
+			out.Failures = append(out.Failures, "linearizability: porcupine "+result.Check.DescribePorcupine())
+		}
 		for _, failure := range result.Failures {
 			out.Failures = append(out.Failures, withCheckName(failure))
 		}

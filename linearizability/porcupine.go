@@ -1,0 +1,199 @@
+package linearizability
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/internal/plain"
+	"github.com/lockstepdb/lockstep/linearizability/search"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
+	"github.com/lockstepdb/lockstep/linearizability/versions"
+)
+
+const (
+	// helpedStepsPerOperation is porcupine's budget with help. It needs about one step for each
+	// concurrent operation.
+	helpedStepsPerOperation = 500
+	// These are its budgets for confirming a verdict without help. The keys of a history share
+	// them, but each gets confirmStepsMin. A violation always needs that search, which among many
+	// writes of unknown outcome ends soon or never.
+	passStepsMax      = 2_000_000
+	violationStepsMax = 200_000
+	confirmStepsMin   = 10_000
+)
+
+// consultPorcupine compares the verdict of the fast checker with that of porcupine. If the fast
+// checker does not apply (keyCheck.delegated), porcupine decides.
+func (k *keyCheck) consultPorcupine(part history.Partition) {
+	r := &k.result
+	fast := r.Verdict
+	found, helpRejected := k.runPorcupine(part)
+	second := verdict.Violation
+	if found.Outcome == plain.Accepted {
+		second = verdict.Linearizable
+	}
+	// Without transactions, the fast checker tests only necessary conditions on stale reads, and
+	// leaves some rules on revisions to the check across keys.
+	hasGaps := k.hasStaleReads(part) || k.contract && !k.contractHolds
+	fastIsPartial := fast == verdict.Linearizable && !k.multiKey && hasGaps
+
+	switch {
+	case found.Outcome == plain.BudgetEnded:
+		r.Porcupine = verdict.BudgetEnded
+		helpIsComplete := k.help.Revisions != nil
+		if !k.contract {
+			helpIsComplete = !fastIsPartial
+		}
+		if fast == verdict.Linearizable && helpRejected && helpIsComplete {
+			r.Porcupine = verdict.Unconfirmed
+		}
+		if fast == verdict.Undecided {
+			k.addReason(fmt.Sprintf("porcupine reached its limit of steps, time or memory after %d steps", found.Steps))
+		}
+	case second == fast:
+		r.Porcupine = verdict.Confirmed
+	case second == verdict.Linearizable && k.exceedsPlainModel(part):
+		r.Porcupine = verdict.NotModelled
+		if fast == verdict.Undecided {
+			k.addReason("porcupine's model lacks some rules of etcd's leases and compactions")
+		}
+	case fast == verdict.Undecided || fastIsPartial:
+		*r = verdict.KeyResult{
+			Key: r.Key, Verdict: second, Tier: verdict.Porcupine, Porcupine: verdict.Alone, Steps: found.Steps,
+		}
+		if second == verdict.Violation {
+			r.Contradiction = k.explainRejection(found.Stuck)
+		} else if k.o.Certificates {
+			r.Order = found.Order
+		}
+	default:
+		*r = verdict.KeyResult{Key: r.Key, Porcupine: verdict.Disagreed, Reason: fmt.Sprintf(
+			"the checker has a bug: the verdict of its tier %s is %s, and that of porcupine %s; "+
+				"please report this history", r.Tier, fast, second)}
+	}
+}
+
+// runPorcupine runs porcupine with help, and again without unless that passes.
+func (k *keyCheck) runPorcupine(part history.Partition) (_ plain.Result, helpRejected bool) {
+	ctx := k.ctx
+	if !k.deadline.IsZero() {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, k.deadline)
+		defer cancel()
+	}
+	if k.help.Revisions == nil {
+		k.help.Revisions = k.guessRevisions(part)
+	}
+	steps := confirmStepsMin + helpedStepsPerOperation*int64(len(part.Operations))
+	helped := plain.Check(ctx, k.h, part.Operations, &k.help, steps)
+	if helped.Outcome == plain.Accepted {
+		return helped, false
+	}
+	steps = k.o.Steps
+	if steps < 0 {
+		steps = math.MaxInt64
+	}
+	if k.result.Verdict != verdict.Undecided {
+		steps = min(steps, k.confirmSteps())
+	}
+	return plain.Check(ctx, k.h, part.Operations, nil, steps), helped.Outcome == plain.Rejected
+}
+
+func (k *keyCheck) confirmSteps() int64 {
+	steps := passStepsMax
+	if k.result.Verdict == verdict.Violation {
+		steps = violationStepsMax
+	}
+	return int64(max(confirmStepsMin, steps/k.partitionCount))
+}
+
+// guessRevisions returns revisions for the writes that report none. The tiers for one key find only
+// an order, so package versions is asked for them. The result is nil if that can't answer.
+func (k *keyCheck) guessRevisions(part history.Partition) map[int]uint64 {
+	lacksRevision := func(i int32) bool { return k.h.Operations[i].Writes() && k.h.Operations[i].Revision == 0 }
+	hasOrder := k.contract && k.help.Order != nil
+	if !hasOrder || !slices.ContainsFunc(part.Operations, lacksRevision) {
+		return k.o.Guess
+	}
+	key := &history.History{Origin: k.h.Origin, Operations: make([]history.Operation, len(part.Operations))}
+	guess := map[int]uint64{}
+	for at, i := range part.Operations {
+		key.Operations[at] = k.h.Operations[i]
+		if revision := k.o.Guess[int(i)]; revision != 0 {
+			guess[at] = revision
+		}
+	}
+	budget := k.budget()
+	budget.Steps = k.confirmSteps()
+	found := versions.CheckGuess(key, budget, guess)
+	if found.End != search.Finished || key.Origin.Initial.Present {
+		return nil
+	}
+	revisions := map[int]uint64{}
+	for at, revision := range found.Revisions {
+		revisions[int(part.Operations[at])] = revision
+	}
+	return revisions
+}
+
+// exceedsPlainModel reports whether the partition may have a violation that porcupine's model
+// allows: of the revisions across keys, or of etcd's rules for leases and compactions.
+func (k *keyCheck) exceedsPlainModel(part history.Partition) bool {
+	if k.violations[part.Key] != nil {
+		return k.partitionCount > 1
+	}
+	hasLease := func(s history.Step) bool { return s.Lease != 0 }
+	return !k.multiKey && slices.ContainsFunc(part.Operations, func(i int32) bool {
+		t := k.h.Operations[i].Transaction
+		return t != nil && (t.Kind != history.Steps || t.Failure != history.NoFailure ||
+			slices.ContainsFunc(t.Then, hasLease) || slices.ContainsFunc(t.Else, hasLease))
+	})
+}
+
+// explainRejection names the operation at which porcupine's longest order ended.
+func (k *keyCheck) explainRejection(stuck int32) *verdict.Contradiction {
+	o := &k.h.Operations[stuck]
+	return &verdict.Contradiction{
+		Kind: verdict.Unorderable, Operations: []int32{stuck},
+		Sentence: fmt.Sprintf("no order explains all results; the longest ends before %s by %s, with the result %s",
+			o.KeyedCall(), k.h.ClientName(o.Client), o.Result()),
+	}
+}
+
+// confirmations is sorted from the strongest to the weakest.
+var confirmations = []verdict.Confirmation{
+	verdict.Confirmed, verdict.Alone, verdict.NotModelled, verdict.BudgetEnded, verdict.Unconfirmed, verdict.Disagreed,
+}
+
+// summarizePorcupine sets r.Confirmed and r.Porcupine. A pass is as certain as its weakest key, and
+// a violation as its strongest.
+func summarizePorcupine(r *verdict.Result) {
+	var ranks []int
+	if len(r.Contradictions) > 0 {
+		ranks = append(ranks, slices.Index(confirmations, verdict.NotModelled))
+	}
+	for i := range r.Keys {
+		k := &r.Keys[i]
+		if decidedByPorcupine(k) {
+			r.Confirmed += k.Operations
+		}
+		supportsVerdict := r.Verdict != verdict.Violation || k.Verdict == verdict.Violation
+		if supportsVerdict && k.Porcupine != "" {
+			ranks = append(ranks, slices.Index(confirmations, k.Porcupine))
+		}
+	}
+	switch {
+	case len(ranks) == 0:
+	case r.Verdict == verdict.Violation:
+		r.Porcupine = confirmations[slices.Min(ranks)]
+	default:
+		r.Porcupine = confirmations[slices.Max(ranks)]
+	}
+}
+
+func decidedByPorcupine(k *verdict.KeyResult) bool {
+	return k.Porcupine == verdict.Confirmed || k.Porcupine == verdict.Alone
+}
