@@ -144,6 +144,9 @@ func factsOf(r *run.Result) []fact {
 		{"porcupine", r.Check.DescribePorcupine()},
 		{"store and its guarantees", r.Options.Driver.Claims().String()},
 	}
+	if r.Load.Total.Acknowledged() == 0 {
+		facts = facts[3:] // zeros would read as no latency and no outage
+	}
 	if r.Options.Plan.Node.LeaseReads && r.Options.Driver.Claims().Store == "lockstep" && len(r.Options.Targets) == 0 {
 		facts = append(facts, fact{"reads under a leader lease", "on"})
 	}

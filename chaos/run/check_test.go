@@ -163,7 +163,7 @@ func TestOneFaultBetweenAWriteAndAReadIsEvidence(t *testing.T) {
 func TestAnUnfinishedRecoveryIsALowerBound(t *testing.T) {
 	finished := &faults.Injected{Judged: true, Recovery: time.Second + 1}
 	for want, all := range map[string][]*faults.Injected{
-		"not measured":                                {{}, {NotRun: "unsupported", Judged: true, Recovery: time.Second}},
+		"not measured":                                {{}, {NotRun: "no", Judged: true, Recovery: time.Second}},
 		"at least 2s (unfinished)":                    {finished, {AtLeast: 2 * time.Second}},
 		"within 1.001s, measured after 1 of 2 faults": {finished, {AtLeast: time.Second}},
 	} {

@@ -119,7 +119,8 @@ func TestARealRun(t *testing.T) {
 	r := requirePass(t, o)
 	require.Equal(t, verdict.Linearizable, r.Check.Verdict)
 	require.Equal(t,
-		[]string{"starting", "waiting for the clients", "faults", "healing", "verifying", "stopping", "checking"}, phases)
+		[]string{"starting", "waiting for the clients", "faults", "healing", "verifying", "stopping", "checking"},
+		phases)
 	requireInjected(t, r, all...)
 	require.Equal(t, 1, byKind(r)[plan.Lose].NotRun, "proxies carry no packets")
 	for _, way := range o.Driver.Ways() {

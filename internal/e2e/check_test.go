@@ -45,7 +45,8 @@ func TestMakeCheck(t *testing.T) {
 
 	output, _ := check(0)
 	require.Regexp(t,
-		"(?s)^no run checked.*`make sim` has saved none.*`make chaos`.*Planted examples.*all 2 verdicts are right", output)
+		"(?s)^no run checked.*`make sim` has saved none.*`make chaos`.*Planted examples.*all 2 verdicts are right",
+		output)
 	known, err := os.ReadFile(filepath.Join(dir, "reports/check/known/index.html"))
 	require.NoError(t, err)
 	require.Regexp(t, `(?s)data-standing="good" aria.*Planted examples.*violation, as expected`, string(known))

@@ -39,9 +39,12 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	row("throughput", "%s outside of faults, %s/s overall",
 		calm, human.Thousands(perSecond(total.Acknowledged(), r.Length)))
 	quantile := func(q float64) time.Duration { return roundDuration(total.Latencies.Quantile(q)) }
-	row("latency", "if acknowledged, at most: median %v, p99 %v, p99.9 %v", quantile(.5), quantile(.99), quantile(.999))
-	row("unavailable", "longest window without an acknowledged write: %v, at %.1f s",
-		roundDuration(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
+	if total.Acknowledged() > 0 {
+		row("latency", "if acknowledged, at most: median %v, p99 %v, p99.9 %v",
+			quantile(.5), quantile(.99), quantile(.999))
+		row("unavailable", "longest window without an acknowledged write: %v, at %.1f s",
+			roundDuration(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
+	}
 	row("recovery", "%s", run.DescribeRecovery(r.Kinds()...))
 	row("leader changes", "%d observed", r.LeaderChanges())
 	if s := r.Replacements(); s.Count > 0 {
