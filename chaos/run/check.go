@@ -191,7 +191,9 @@ func firstSentence(v *verdict.Result) string {
 		return x.Sentence
 	}
 	for _, k := range v.Keys {
-		if k.Contradiction != nil {
+		if k.Contradiction != nil && k.Key == history.SeveralKeys {
+			return k.Contradiction.Sentence
+		} else if k.Contradiction != nil {
 			prefix := "on key " + history.Text(k.Key) + ", " // most sentences already have it
 			return prefix + strings.TrimPrefix(k.Contradiction.Sentence, prefix)
 		}

@@ -142,8 +142,12 @@ func (c *command) search(ctx context.Context, p program) (err error) {
 	if s.Failed > 0 {
 		return c.explainFailure(ctx, &kept)
 	}
-	if c.single && s.Unchecked > 0 {
-		c.printVerdict("not checked: seed %d had too little evidence for a check", kept.seed)
+	if s.Unchecked == s.Seeds {
+		which := "every seed"
+		if s.Seeds == 1 {
+			which = fmt.Sprint("seed ", kept.seed)
+		}
+		c.printVerdict("not checked: %s had too little evidence for a check", which)
 		return exit.New(exit.Undecided, "see "+reportsDir+"/last",
 			"no check failed, but the run was not fully checked")
 	}
@@ -151,8 +155,12 @@ func (c *command) search(ctx context.Context, p program) (err error) {
 	if ctx.Err() != nil {
 		verdict = "passed so far"
 	}
+	seeds := human.Count(s.Seeds, "seed")
+	if s.Unchecked > 0 {
+		seeds += ", " + human.Thousands(s.Unchecked) + " of them not fully checked"
+	}
 	c.printVerdict("%s: %s; see %s/last for the history and report of seed %d",
-		verdict, human.Count(s.Seeds, "seed"), reportsDir, kept.seed)
+		verdict, seeds, reportsDir, kept.seed)
 	return nil
 }
 

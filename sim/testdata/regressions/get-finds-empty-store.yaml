@@ -1,0 +1,31 @@
+# With the bug get-finds-empty-store of sim/bugs (at every odd revision, a get answers as the empty store does: no key, and revision 0)
+# this run fails the check "replay".
+version: 1
+seed: 1
+profile: standard
+nodes: 1
+safety: 0s
+liveness: 60s
+node:
+  tick: 50ms
+  election_ticks: 10
+  heartbeat_ticks: 1
+  request_ticks: 50
+  snapshot_entries: 1000
+  tail_entries: 1000
+  segment_bytes: 65536
+network:
+  latency_min: 1ms
+  latency_max: 1ms
+  ordered: true
+disk:
+  sync_min: 1ms
+  sync_max: 1ms
+clients:
+  count: 1
+  pipeline: 1
+  sessions: true
+  attempt: 2s
+  deadline: 6s
+faults: []
+operations: []
