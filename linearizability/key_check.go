@@ -31,10 +31,10 @@ type keyCheck struct {
 	// tierFailures has a message for each checking algorithm (tier) that was tried and reached no
 	// verdict, saying why.
 	tierFailures []string
-	// delegated is true if the key is undecided because the fast checker does not apply to it, so
-	// that porcupine may decide it. After a spent budget, a slower search would only double the wait.
-	delegated bool
-	help      plain.Help // what the fast checker found, for porcupine
+	// Porcupine may decide a key that the fast checker does not apply to (delegated), or on which it
+	// has spent its budget (exhausted).
+	delegated, exhausted bool
+	help                 plain.Help // what the fast checker found, for porcupine
 }
 
 // checkPartition checks one partition with the checker that suits its operations.
@@ -65,7 +65,7 @@ func (c *checker) checkPartition(part history.Partition) verdict.KeyResult {
 			}
 		}
 	}
-	needsPorcupine := k.result.Verdict != verdict.Undecided || k.delegated
+	needsPorcupine := k.result.Verdict != verdict.Undecided || k.delegated || k.exhausted
 	if needsPorcupine && c.tierEnabled(verdict.Porcupine) {
 		k.consultPorcupine(part)
 	}
@@ -188,7 +188,7 @@ func (k *keyCheck) trySearch() bool {
 			k.recordPartialOrders(found.Partial)
 		}
 	default:
-		k.result.Reason = k.undecidedReason(found, true)
+		k.result.Reason, k.exhausted = k.undecidedReason(found, true), true
 		return false
 	}
 	return true
@@ -261,6 +261,9 @@ func (k *keyCheck) advice(end search.End, zones bool) string {
 func (k *keyCheck) accept(tier verdict.Tier, order []int32) {
 	k.result.Verdict, k.result.Tier = verdict.Linearizable, tier
 	k.help.Order = historyIndices(k.p, order)
+	if k.contract && k.tierEnabled(verdict.Porcupine) {
+		k.help.Revisions = k.revisionsOfKeyOrder(order)
+	}
 	if k.contract && k.assumesRevision(order) {
 		k.delegate("a condition on a revision failed on a value whose revision is not known: record key_revision")
 	}

@@ -38,7 +38,7 @@ func (k *keyCheck) checkLock(part history.Partition) error {
 		k.result.Verdict, k.result.Tier = verdict.Violation, verdict.Search
 		k.result.Contradiction = k.explainLock()
 	default:
-		k.result.Reason = k.undecidedReason(found, false)
+		k.result.Reason, k.exhausted = k.undecidedReason(found, false), true
 	}
 	return nil
 }

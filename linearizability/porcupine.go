@@ -8,9 +8,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/internal/plain"
-	"github.com/lockstepdb/lockstep/linearizability/search"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
-	"github.com/lockstepdb/lockstep/linearizability/versions"
 )
 
 const (
@@ -26,7 +24,7 @@ const (
 )
 
 // consultPorcupine compares the verdict of the fast checker with that of porcupine. If the fast
-// checker does not apply (keyCheck.delegated), porcupine decides.
+// checker has none, porcupine decides.
 func (k *keyCheck) consultPorcupine(part history.Partition) {
 	r := &k.result
 	fast := r.Verdict
@@ -43,15 +41,12 @@ func (k *keyCheck) consultPorcupine(part history.Partition) {
 	switch {
 	case found.Outcome == plain.BudgetEnded:
 		r.Porcupine = verdict.BudgetEnded
-		helpIsComplete := k.help.Revisions != nil
-		if !k.contract {
-			helpIsComplete = !fastIsPartial
-		}
-		if fast == verdict.Linearizable && helpRejected && helpIsComplete {
+		if fast == verdict.Linearizable && helpRejected && !fastIsPartial {
 			r.Porcupine = verdict.Unconfirmed
 		}
-		if fast == verdict.Undecided {
-			k.addReason(fmt.Sprintf("porcupine reached its limit of steps, time or memory after %d steps", found.Steps))
+		if k.delegated {
+			r.Steps = found.Steps
+			k.addReason("porcupine reached its limit of " + found.Limit)
 		}
 	case second == fast:
 		r.Porcupine = verdict.Confirmed
@@ -85,19 +80,26 @@ func (k *keyCheck) runPorcupine(part history.Partition) (_ plain.Result, helpRej
 		defer cancel()
 	}
 	if k.help.Revisions == nil {
-		k.help.Revisions = k.guessRevisions(part)
+		k.help.Revisions = k.o.Guess
+	} else if k.contract && !k.multiKey && k.hasStaleReads(part) {
+		if revisions := k.revisionsForStaleReads(part); revisions != nil {
+			k.help.Revisions = revisions
+		}
 	}
-	steps := confirmStepsMin + helpedStepsPerOperation*int64(len(part.Operations))
-	helped := plain.Check(ctx, k.h, part.Operations, &k.help, steps)
-	if helped.Outcome == plain.Accepted {
-		return helped, false
-	}
-	steps = k.o.Steps
+	steps := k.o.Steps
 	if steps < 0 {
 		steps = math.MaxInt64
 	}
-	if k.result.Verdict != verdict.Undecided {
+	helpedSteps := confirmStepsMin + helpedStepsPerOperation*int64(len(part.Operations))
+	if k.exhausted {
+		helpedSteps = min(helpedSteps, steps)
+	}
+	if !k.delegated {
 		steps = min(steps, k.confirmSteps())
+	}
+	helped := plain.Check(ctx, k.h, part.Operations, &k.help, helpedSteps)
+	if helped.Outcome == plain.Accepted {
+		return helped, false
 	}
 	return plain.Check(ctx, k.h, part.Operations, nil, steps), helped.Outcome == plain.Rejected
 }
@@ -108,35 +110,6 @@ func (k *keyCheck) confirmSteps() int64 {
 		steps = violationStepsMax
 	}
 	return int64(max(confirmStepsMin, steps/k.partitionCount))
-}
-
-// guessRevisions returns revisions for the writes that report none. The tiers for one key find only
-// an order, so package versions is asked for them. The result is nil if that can't answer.
-func (k *keyCheck) guessRevisions(part history.Partition) map[int]uint64 {
-	lacksRevision := func(i int32) bool { return k.h.Operations[i].Writes() && k.h.Operations[i].Revision == 0 }
-	hasOrder := k.contract && k.help.Order != nil
-	if !hasOrder || !slices.ContainsFunc(part.Operations, lacksRevision) {
-		return k.o.Guess
-	}
-	key := &history.History{Origin: k.h.Origin, Operations: make([]history.Operation, len(part.Operations))}
-	guess := map[int]uint64{}
-	for at, i := range part.Operations {
-		key.Operations[at] = k.h.Operations[i]
-		if revision := k.o.Guess[int(i)]; revision != 0 {
-			guess[at] = revision
-		}
-	}
-	budget := k.budget()
-	budget.Steps = k.confirmSteps()
-	found := versions.CheckGuess(key, budget, guess)
-	if found.End != search.Finished || key.Origin.Initial.Present {
-		return nil
-	}
-	revisions := map[int]uint64{}
-	for at, revision := range found.Revisions {
-		revisions[int(part.Operations[at])] = revision
-	}
-	return revisions
 }
 
 // exceedsPlainModel reports whether the partition may have a violation that porcupine's model
@@ -177,7 +150,7 @@ func summarizePorcupine(r *verdict.Result) {
 	}
 	for i := range r.Keys {
 		k := &r.Keys[i]
-		if decidedByPorcupine(k) {
+		if decidedByPorcupine(k.Porcupine) {
 			r.Confirmed += k.Operations
 		}
 		supportsVerdict := r.Verdict != verdict.Violation || k.Verdict == verdict.Violation
@@ -192,8 +165,11 @@ func summarizePorcupine(r *verdict.Result) {
 	default:
 		r.Porcupine = confirmations[slices.Max(ranks)]
 	}
+	if r.Verdict == verdict.Undecided && decidedByPorcupine(r.Porcupine) {
+		r.Porcupine = verdict.BudgetEnded // the check was cancelled before some key
+	}
 }
 
-func decidedByPorcupine(k *verdict.KeyResult) bool {
-	return k.Porcupine == verdict.Confirmed || k.Porcupine == verdict.Alone
+func decidedByPorcupine(c verdict.Confirmation) bool {
+	return c == verdict.Confirmed || c == verdict.Alone
 }

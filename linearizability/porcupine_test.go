@@ -72,3 +72,18 @@ func TestWrongVerdictOfTheFastCheckerIsNoticed(t *testing.T) {
 	require.Equal(t, verdict.KeyResult{Verdict: verdict.Violation, Porcupine: verdict.BudgetEnded},
 		consult(t, h, verdict.Violation))
 }
+
+// Results that omit their revision must not cost the confirmation, or make it quadratic.
+func TestPorcupineConfirmsResultsWithoutRevisions(t *testing.T) {
+	h := generate.History(1, generate.Shape{
+		Operations: 5000, Clients: 24, Unknown: .3, Lost: .5, Distinct: true, Revisions: history.Contract,
+	})
+	for i := range h.Operations {
+		if o := &h.Operations[i]; o.Kind == history.Get {
+			o.Revision = 0
+		}
+	}
+	r := Check(t.Context(), h, Options{Steps: 1})
+	require.Equal(t, verdict.Linearizable, r.Verdict)
+	require.Equal(t, verdict.Confirmed, r.Porcupine)
+}

@@ -24,7 +24,7 @@ func (k *keyCheck) checkStaleReads(operations []int32) {
 			var composed bool
 			if earliest, composed = k.earliestWrites(operations); composed {
 				if k.result.Verdict == verdict.Linearizable {
-					k.delegate("only porcupine checks stale reads next to appends")
+					k.delegate("only porcupine checks stale reads next to appends: record revisions, or a shorter run")
 				}
 				return
 			}

@@ -19,7 +19,8 @@ func (k *keyCheck) runStoreTiers() {
 	k.replay = func(order []int32) error { return spec.Replay(k.p.Ops, order) }
 	if k.tierEnabled(verdict.Witness) {
 		if order, ok := spec.Witness(k.p.Ops); ok {
-			k.acceptStore(spec, verdict.Witness, order)
+			k.accept(verdict.Witness, order)
+			k.help.Revisions = k.revisionsOfStoreOrder(spec, order)
 			return
 		}
 		k.tierFailures = append(k.tierFailures, witnessFailed)
@@ -38,28 +39,15 @@ func (k *keyCheck) runStoreTiers() {
 	k.result.Steps = found.Steps
 	switch found.Verdict {
 	case verdict.Linearizable:
-		k.acceptStore(spec, verdict.Search, found.Order)
+		k.accept(verdict.Search, found.Order)
+		k.help.Revisions = k.revisionsOfStoreOrder(spec, found.Order)
 	case verdict.Violation:
 		k.result.Verdict, k.result.Tier = verdict.Violation, verdict.Search
 		why := k.explainLongestOrder(found.Partial)
 		k.result.Contradiction = &why
 		k.recordPartialOrders(found.Partial)
 	default:
-		k.result.Reason = k.undecidedReason(found, false)
-	}
-}
-
-// acceptStore is accept, and also notes for porcupine at which revision each write took effect.
-func (k *keyCheck) acceptStore(spec model.Store, tier verdict.Tier, order []int32) {
-	k.accept(tier, order)
-	k.help.Revisions = map[int]uint64{}
-	state := spec.Start()
-	for _, i := range order {
-		before := state.Revision()
-		state, _ = spec.Step(state, k.p.Ops[i])
-		if state.Revision() > before {
-			k.help.Revisions[int(k.p.Index[i])] = uint64(state.Revision())
-		}
+		k.result.Reason, k.exhausted = k.undecidedReason(found, false), true
 	}
 }
 

@@ -56,6 +56,7 @@ func (k *keyCheck) checkMultiKey() {
 		k.delegate(found.Unsupported)
 	case found.Verdict == verdict.Undecided:
 		k.result.Reason = k.undecidedReason(search.Result{End: found.End, Steps: found.Steps}, false)
+		k.exhausted = true
 	case found.Searched:
 		k.result.Tier = verdict.Search
 	default:

@@ -27,7 +27,7 @@ func (c *checker) whyUnchecked(o *history.Operation, result *verdict.KeyResult) 
 		return ""
 	case o.Outcome != history.Done:
 		return uncheckedUnknown
-	case c.multiKey || decidedByPorcupine(result):
+	case c.multiKey || decidedByPorcupine(result.Porcupine):
 		return ""
 	case !c.contract || !c.tierEnabled(verdict.Witness) || transaction:
 		return uncheckedStaleNoContract

@@ -100,7 +100,7 @@ func (c *checker) accept(r Result) Result {
 		r.Revisions[int(c.unknown[p.write].op)] = p.revision
 	}
 	if len(c.skipped) > 0 {
-		r.Unsupported = fmt.Sprintf("the result of %s has no revision (%d such results): record one in each, "+
+		r.Unsupported = fmt.Sprintf("the result of %s has no revision (%d in all): record one in each, "+
 			`and add "always_revision" to the header if 0 is the empty store`,
 			c.describeOperation(c.skipped[0]), len(c.skipped))
 		return r

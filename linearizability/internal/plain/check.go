@@ -27,7 +27,7 @@ const (
 // Help suggests where operations took effect. Writes of unknown outcome that it omits are left out,
 // and the history is checked in windows.
 type Help struct {
-	// Revisions is used under a contract on revisions. It maps the writes that report none, by
+	// Revisions is used under a contract on revisions. It maps operations that report none, by
 	// index in the history, to their revisions.
 	Revisions map[int]uint64
 	// Order is used otherwise. It is a linearization, as indices into the history.
@@ -50,6 +50,8 @@ const (
 type Result struct {
 	Outcome Outcome
 	Steps   int64
+	// Limit names the part of the budget that ended.
+	Limit string
 	// Order is the linearization of an accepted history, as indices into it, without stale reads.
 	Order []int32
 	// Stuck is, after a rejection, an operation that the longest partial linearization lacks.
@@ -87,8 +89,8 @@ func Check(ctx context.Context, h *history.History, indices []int32, help *Help,
 		}
 		end := s.linearize(states, window)
 		switch {
-		case end == nil && s.exhausted:
-			return Result{Outcome: BudgetEnded, Steps: s.steps}
+		case end == nil && s.limit != "":
+			return Result{Outcome: BudgetEnded, Steps: s.steps, Limit: s.limit}
 		case end == nil:
 			return Result{Outcome: Rejected, Steps: s.steps, Stuck: s.firstUnplaced(window).index}
 		case !s.final:

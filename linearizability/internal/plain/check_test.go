@@ -80,3 +80,15 @@ func TestSharesNoCodeWithTheFastChecker(t *testing.T) {
 		require.True(t, !strings.Contains(path, "lockstep") || strings.HasSuffix(path, "/history"), path)
 	}
 }
+
+func TestManyPossibleInitialRevisionsEndTheBudget(t *testing.T) {
+	h, all := sequence()
+	h.Origin.Initial = history.Of("0")
+	for i := range h.Operations {
+		o := &h.Operations[i]
+		o.Kind, o.Observed, o.KeyRevision, o.Revision = history.Get, h.Origin.Initial, o.Revision, 0
+	}
+	s := &search{input: newInput(h, all), ctx: t.Context(), stepsMax: 1000}
+	require.Len(t, s.initialStates(), 1)
+	require.Equal(t, BudgetEnded, Check(t.Context(), h, all, nil, 1000).Outcome)
+}

@@ -37,6 +37,8 @@ func effectOf(o *history.Operation) effect {
 	switch {
 	case !o.Writes():
 		return reads
+	case o.Outcome == history.Unknown:
+		return writes // it has a rank only if it took effect
 	case t != nil && t.Kind == history.Steps && t.Answered && t.Failure == history.NoFailure:
 		return effectOfSteps(t.Ran(), t.Results)
 	case o.Kind == history.Put || o.Kind == history.Append || o.Existed == history.Yes:
@@ -77,7 +79,7 @@ func (in *input) arrange(help *Help) (ranked, unranked []*operation) {
 			o.position = position{ranked: true, rank: o.Revision, effect: effectOf(o.Operation)}
 			ranked = append(ranked, o)
 		case rank != 0:
-			o.position = position{ranked: true, rank: rank, effect: writes}
+			o.position = position{ranked: true, rank: rank, effect: effectOf(o.Operation)}
 			ranked = append(ranked, o)
 		case help == nil || o.Outcome != history.Unknown:
 			o.position = position{}

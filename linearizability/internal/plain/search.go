@@ -53,7 +53,7 @@ type search struct {
 	ctx                     context.Context
 	steps, stepsMax         int64
 	cacheBytes, bitsetBytes int
-	exhausted               bool
+	limit                   string // the one that was reached
 }
 
 // initialStates returns the empty store, or a key's initial value at each possible revision.
@@ -134,7 +134,6 @@ func (s *search) step(from *state, o *operation) (states []any) {
 		revisions[0] = o.rank
 	} else if !o.hasRevision && o.Writes() {
 		revisions = s.possibleRevisions(from)
-		s.steps += int64(len(revisions) * len(revisions)) // porcupine compares all pairs of states
 	}
 	for _, revision := range revisions {
 		if next := s.apply(from, o, revision); next != nil {
@@ -145,8 +144,15 @@ func (s *search) step(from *state, o *operation) (states []any) {
 }
 
 func (s *search) isExhausted() bool {
-	s.exhausted = s.exhausted || s.steps > s.stepsMax || s.cacheBytes > cacheBytesMax || s.ctx.Err() != nil
-	return s.exhausted
+	switch {
+	case s.steps > s.stepsMax:
+		s.limit = "steps"
+	case s.cacheBytes > cacheBytesMax:
+		s.limit = "memory"
+	case s.ctx.Err() != nil:
+		s.limit = "time"
+	}
+	return s.limit != ""
 }
 
 // apply executes o with a revision for its writes, and returns the next state, or nil.
@@ -198,18 +204,25 @@ func (s *search) revisionMax(from *state) uint64 {
 // possibleRevisions returns the revisions to try for a write that reports none. Of those that no
 // result can distinguish it takes the lowest, which leaves the most room for later writes.
 func (s *search) possibleRevisions(from *state) []uint64 {
-	if !s.contract {
-		return append([]uint64{0}, s.mentioned...)
-	}
 	revisions := []uint64{from.revision + 1}
-	first, _ := slices.BinarySearch(s.mentioned, from.revision+1)
-	for _, revision := range s.mentioned[first:] {
-		if s.etcd || revision > s.revisionMax(from) {
-			break
+	if s.contract {
+		first, _ := slices.BinarySearch(s.mentioned, from.revision+1)
+		for _, revision := range s.mentioned[first:] {
+			if s.etcd || revision > s.revisionMax(from) {
+				break
+			}
+			revisions = append(revisions, revision, revision+1)
 		}
-		revisions = append(revisions, revision, revision+1)
+		revisions = slices.Compact(revisions)
+	} else {
+		revisions = append([]uint64{0}, s.mentioned...)
 	}
-	return slices.Compact(revisions)
+	// Porcupine compares all pairs of the resulting states, and can't be stopped meanwhile.
+	s.steps += int64(len(revisions)) * int64(len(revisions)-1)
+	if s.isExhausted() {
+		return nil
+	}
+	return revisions
 }
 
 // firstUnplaced returns the operation that returned first among those that the longest partial

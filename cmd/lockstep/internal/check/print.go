@@ -30,6 +30,10 @@ func (s *settings) printResult(c fileResult) {
 	for _, line := range historyNotes(c) {
 		fmt.Fprintln(s.Out, "  "+line)
 	}
+	lacksWitness := len(s.Tiers) > 0 && !slices.Contains(s.Tiers, verdict.Witness)
+	if lacksWitness && len(c.Result.Keys) > 1 && c.History.Origin.Revisions == history.Contract {
+		fmt.Fprintln(s.Out, "  the revisions of different keys were not compared; add witness to --tiers")
+	}
 	s.printKeys(c.History, c.Result)
 	for i := range c.Result.Contradictions {
 		s.printContradiction(c.History, &c.Result.Contradictions[i])
