@@ -126,7 +126,7 @@ func BenchmarkCrowd(b *testing.B) {
 			h := generate.History(1, c.shape)
 			for b.Loop() {
 				if r := linearizability.Check(context.Background(), h,
-					linearizability.Options{Workers: 1}); r.Verdict != verdict.Linearizable {
+					linearizability.Options{Workers: 1, Tiers: fastTiers}); r.Verdict != verdict.Linearizable {
 					b.Fatal(firstReason(r))
 				}
 			}

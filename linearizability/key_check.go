@@ -31,8 +31,8 @@ type keyCheck struct {
 	// tierFailures has a message for each checking algorithm (tier) that was tried and reached no
 	// verdict, saying why.
 	tierFailures []string
-	// Porcupine may decide a key that the fast checker does not apply to (delegated), or on which it
-	// has spent its budget (exhausted).
+	// Porcupine may decide a key that the fast checker does not apply to (delegated), or on which
+	// it has spent its budget (exhausted).
 	delegated, exhausted bool
 	help                 plain.Help // what the fast checker found, for porcupine
 }
@@ -61,7 +61,8 @@ func (c *checker) checkPartition(part history.Partition) verdict.KeyResult {
 	if k.result.Verdict == verdict.Undecided && c.tierEnabled(verdict.Search) && c.ctx.Err() == nil {
 		if why := findUnwrittenValue(c.h, part.Operations); why != nil {
 			k.result = verdict.KeyResult{
-				Key: part.Key, Verdict: verdict.Violation, Tier: verdict.Search, Steps: k.result.Steps, Contradiction: why,
+				Key: part.Key, Verdict: verdict.Violation, Tier: verdict.Search, Steps: k.result.Steps,
+				Contradiction: why,
 			}
 		}
 	}

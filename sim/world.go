@@ -40,8 +40,8 @@ type Result struct {
 	Probes     map[string]int // reached probes, counted by name
 	History    *history.History
 	Steps      int // the steps of all nodes
-	// Porcupine is its opinion on the history's verdict. It is empty if there is none: the run failed
-	// before, lost data on purpose, has no completed operation, or is undecided.
+	// Porcupine is its opinion on the history's verdict. It is empty if there is none: the run
+	// failed before, lost data on purpose, has no completed operation, or is undecided.
 	Porcupine verdict.Confirmation
 }
 

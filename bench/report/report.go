@@ -38,7 +38,7 @@ type Report struct {
 	Histories []History
 	// The field Cut explains why the results are partial. It is empty if they are complete.
 	Cut string
-	// Problem says why the benchmark did not succeed, such as a missed bound. It is empty if it did.
+	// Problem says why the benchmark did not succeed, such as a missed bound. It may be empty.
 	Problem string
 }
 

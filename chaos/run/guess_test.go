@@ -27,10 +27,11 @@ func TestHistoryIsDecidedWithoutTheFileOfGuesses(t *testing.T) {
 		recorder.Invoke(history.Operation{Kind: history.Put, Key: string(key), Value: history.Of("v")})
 		guess[i] = uint64(i) + 1
 	}
-	count := history.Operation{Kind: history.Transact, Outcome: history.Done, Revision: 8, Transaction: &history.Transaction{
+	count := history.Operation{Kind: history.Transact, Outcome: history.Done, Revision: 8}
+	count.Transaction = &history.Transaction{
 		Kind: history.Steps, Then: []history.Step{{Kind: history.Get, Key: "a", End: "z", CountOnly: true}},
 		Answered: true, Succeeded: true, Results: []history.StepResult{{Count: 8}},
-	}}
+	}
 	require.NoError(t, recorder.Return(recorder.Invoke(count), count))
 	require.NoError(t, recorder.Close())
 	check := func() (*history.History, verdict.Result) {

@@ -71,12 +71,16 @@ func TestPassingSeedsLeaveTheLastRun(t *testing.T) {
 	assert.EqualValues(t, 10, saved.Seed)
 }
 
-func TestTooLittleEvidenceLeavesOnlyASingleRunUndecided(t *testing.T) {
-	for flags, want := range map[string]exit.Code{"--seed 1": exit.Undecided, "--from 1 --seeds 2": exit.OK} {
-		c, out, p := newFake(t, flags, `unchecked='"pause was not run"'`)
+func TestARunWithoutAFullyCheckedSeedIsUndecided(t *testing.T) {
+	for flags, want := range map[string]exit.Code{
+		"--seed 1": exit.Undecided, "--from 1 --seeds 2": exit.Undecided, "--from 1 --seeds 3": exit.OK,
+	} {
+		c, out, p := newFake(t, flags, `[ $seed = 3 ] || unchecked='"pause was not run"'`)
 		assert.Equal(t, want, exit.CodeOf(c.search(t.Context(), p)), flags)
 		assert.Contains(t, out.String(), "unchecked  ", flags)
-		assert.Regexp(t, map[exit.Code]string{exit.Undecided: "^not checked: ", exit.OK: "^passed: "}[want], out.String())
+		assert.Regexp(t, map[exit.Code]string{
+			exit.Undecided: "^not checked: ", exit.OK: "^passed: 3 seeds, 2 of them not fully checked",
+		}[want], out.String())
 	}
 }
 

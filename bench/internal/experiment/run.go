@@ -160,7 +160,7 @@ func compare(t *testbed) subcommand {
 // The results of an aborted measurement are as valid as those of a shorter measurement, so they are
 // reported. They are marked as partial, and neither histories nor thresholds are checked.
 func (t *testbed) finish(ctx context.Context, aborted error, print func(valid bool), missed string) (err error) {
-	_ = t.disconnect() // the clients may hold all file descriptors; an error does not affect results
+	_ = t.disconnect() // the clients may hold all file descriptors; the results are final
 	var failedCheck error
 	if t.report.Cut = abortReason(aborted); aborted == nil {
 		if failedCheck, err = t.checkHistories(ctx); err != nil {

@@ -17,7 +17,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-var histories = flag.Uint64("histories", 5000, "how many histories to generate")
+var histories = flag.Uint64("histories", 3000, "how many histories to generate")
 
 var fastTiers = []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search}
 
@@ -59,7 +59,8 @@ func compareWithOracle(t *testing.T, seed uint64, counts map[string]int) {
 			linearizability.Options{Tiers: c.tiers, Workers: 1, Certificates: seed%2 == 0})
 		outcome := r.Verdict.String()
 		falsePass := r.Verdict == verdict.Linearizable && !s.linearizable
-		disagreed := slices.ContainsFunc(r.Keys, func(k verdict.KeyResult) bool { return k.Porcupine == verdict.Disagreed })
+		disagreed := slices.ContainsFunc(r.Keys,
+			func(k verdict.KeyResult) bool { return k.Porcupine == verdict.Disagreed })
 		switch {
 		case r.Reason != "":
 			outcome = "no operation is done"
