@@ -118,11 +118,8 @@ func (k *keyCheck) exceedsPlainModel(part history.Partition) bool {
 	if k.violations[part.Key] != nil {
 		return k.partitionCount > 1
 	}
-	hasLease := func(s history.Step) bool { return s.Lease != 0 }
 	return !k.multiKey && slices.ContainsFunc(part.Operations, func(i int32) bool {
-		t := k.h.Operations[i].Transaction
-		return t != nil && (t.Kind != history.Steps || t.Failure != history.NoFailure ||
-			slices.ContainsFunc(t.Then, hasLease) || slices.ContainsFunc(t.Else, hasLease))
+		return plain.LacksEtcdRules(&k.h.Operations[i])
 	})
 }
 

@@ -3,6 +3,7 @@ package model_test
 import (
 	"testing"
 
+	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
@@ -29,4 +30,19 @@ func TestStoreShortcutsAgreeWithBruteForce(t *testing.T) {
 	} {
 		require.NotZero(t, found[kind], kind)
 	}
+}
+
+// Porcupine's model must agree with the one of etcd's store, wherever it claims to describe that.
+func TestStoreAgreesWithPlainModel(t *testing.T) {
+	counts := map[verdict.Confirmation]int{}
+	for seed := range short.Pick(2_000, 30_000) {
+		h, _ := model.GenerateStoreHistory(uint64(seed))
+		if seed%2 == 0 {
+			h.Origin.Initial = history.Of("ignored")
+		}
+		k := linearizability.Check(t.Context(), h, linearizability.Options{Workers: 1}).Keys[0]
+		require.NotEqual(t, verdict.Disagreed, k.Porcupine, "seed %d: %s", seed, k.Reason)
+		counts[k.Porcupine]++
+	}
+	require.Greater(t, counts[verdict.Confirmed], 10*counts[verdict.NotModelled], counts)
 }

@@ -47,12 +47,16 @@ func newInput(h *history.History, indices []int32) *input {
 		o := &h.Operations[i]
 		locks = locks || o.Kind.Locks()
 		in.transactions = in.transactions || o.Kind == history.Transact
+		if mayHaveBeenRejected(o) {
+			o = new(*o)
+			o.Outcome, o.Return, o.Revision = history.Unknown, history.Forever, 0
+		}
 		irrelevant := o.Outcome == history.Refused || o.Outcome == history.Unknown && !o.Writes()
 		if !irrelevant {
 			in.operations = append(in.operations, operation{Operation: o, index: i})
 		}
 	}
-	if locks {
+	if locks || in.transactions { // their stores begin empty
 		in.initial = history.Absent
 	}
 	in.etcd = in.transactions && !h.Origin.Transactions
@@ -64,6 +68,28 @@ func newInput(h *history.History, indices []int32) *input {
 	in.collectKeysAndRevisions()
 	in.applyCompactions()
 	return in
+}
+
+// mayHaveBeenRejected reports whether o is known only from etcd's log, and etcd may have rejected
+// it there for a missing lease or revision.
+func mayHaveBeenRejected(o *history.Operation) (may bool) {
+	if t := o.Transaction; t != nil && o.Outcome == history.Done && !t.Answered {
+		forEachStep(t.Then, t.Else, func(s *history.Step) { may = may || s.Lease != 0 || s.Revision > 0 })
+	}
+	return may
+}
+
+// LacksEtcdRules reports whether etcd has rules for an operation that the model does not check:
+// those on which leases exist, and on when a revision is compacted.
+func LacksEtcdRules(o *history.Operation) (lacks bool) {
+	t := o.Transaction
+	if t == nil {
+		return false
+	}
+	forEachStep(t.Then, t.Else, func(s *history.Step) {
+		lacks = lacks || s.Lease != 0 || s.Revision > 0 && !t.Answered
+	})
+	return lacks || t.Kind != history.Steps || t.Failure != history.NoFailure
 }
 
 // reportsRevision reports whether o.Revision is the store's revision at which o was executed.

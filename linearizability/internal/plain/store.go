@@ -225,6 +225,9 @@ func (i *item) satisfies(c *history.Compare) bool {
 }
 
 func (e *execution) step(s *history.Step, r *history.StepResult) bool {
+	if r != nil && hasStrayFields(s, r) {
+		return false
+	}
 	lacksPairs := r == nil || e.Transaction.ReadsUnavailable && len(r.Pairs) == 0
 	switch s.Kind {
 	case history.Transact:
@@ -234,7 +237,7 @@ func (e *execution) step(s *history.Step, r *history.StepResult) bool {
 		return lacksResult || e.read(s, r)
 	}
 	replaced := e.list(e.after, s.Key, s.End)
-	if s.Previous && !lacksPairs && !samePairs(replaced, r.Pairs, false) {
+	if s.Previous && !lacksPairs && !e.samePairs(replaced, r.Pairs, false) {
 		return false
 	}
 	if s.Kind == history.Put {
@@ -245,6 +248,12 @@ func (e *execution) step(s *history.Step, r *history.StepResult) bool {
 		e.write(i.key, history.Absent, 0)
 	}
 	return r == nil || r.Deleted == int64(len(replaced))
+}
+
+// hasStrayFields reports whether a result has fields that belong to another kind of step.
+func hasStrayFields(s *history.Step, r *history.StepResult) bool {
+	hasRead := r.Count > 0 || len(r.Pairs) > 0 && !s.Previous
+	return hasRead && s.Kind != history.Get || r.Deleted != 0 && s.Kind != history.Delete
 }
 
 func (e *execution) read(s *history.Step, r *history.StepResult) bool {
@@ -276,12 +285,16 @@ func (e *execution) read(s *history.Step, r *history.StepResult) bool {
 	if s.Reverse {
 		slices.Reverse(items)
 	}
-	return samePairs(items, r.Pairs, s.KeysOnly)
+	return e.samePairs(items, r.Pairs, s.KeysOnly)
 }
 
-func samePairs(items []*item, pairs []history.Pair, keysOnly bool) bool {
+func (e *execution) samePairs(items []*item, pairs []history.Pair, keysOnly bool) bool {
 	return slices.EqualFunc(items, pairs, func(i *item, p history.Pair) bool {
-		return i.key == p.Key && (keysOnly || i.value.Data == p.Value) &&
+		valueFits := i.value.Data == p.Value
+		if keysOnly {
+			valueFits = !e.etcd || p.Value == ""
+		}
+		return i.key == p.Key && valueFits &&
 			matches(p.Revision, i.mod) && matches(p.Creation, i.created) && matches(p.Version, i.version)
 	})
 }
