@@ -147,6 +147,9 @@ func (c *checker) collectClaims() {
 			}
 			continue
 		}
+		if o.Revision == 0 && changeOf(o) != changesNothing {
+			continue // it may have read a write of its own that a later step replaced
+		}
 		forEachPair(o.Transaction.Ran(), o.Transaction.Results, func(s *history.Step, p *history.Pair) {
 			add(uint64(p.Revision), p.Key, p.Value, by, s.KeysOnly, false)
 			if p.Creation != p.Revision {
