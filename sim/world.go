@@ -41,7 +41,7 @@ type Result struct {
 	History    *history.History
 	Steps      int // the steps of all nodes
 	// Porcupine is its opinion on the history's verdict. It is empty if there is none: the run
-	// failed before, lost data on purpose, has no completed operation, or is undecided.
+	// failed before, lost data on purpose, or has no completed operation.
 	Porcupine verdict.Confirmation
 }
 

@@ -12,6 +12,7 @@ type Tally struct {
 	Checked     int `json:"checked"`
 	NotRun      int `json:"not_run"`
 	Confirmed   int `json:"confirmed"`
+	Alone       int `json:"alone"`
 	BudgetEnded int `json:"budget_ended"`
 	Unconfirmed int `json:"unconfirmed"`
 	// UnconfirmedSeed is the highest seed whose history is unconfirmed.
@@ -26,6 +27,8 @@ func (t *Tally) Add(seed uint64, c Confirmation) {
 		return
 	case Confirmed:
 		t.Confirmed++
+	case Alone:
+		t.Alone++
 	case BudgetEnded:
 		t.BudgetEnded++
 	case Unconfirmed:
@@ -38,6 +41,9 @@ func (t *Tally) Add(seed uint64, c Confirmation) {
 // String returns a clause that has porcupine as its subject: "confirmed 97 of 97 verdicts".
 func (t Tally) String() string {
 	text := fmt.Sprintf("confirmed %s of %s", human.Thousands(t.Confirmed), human.Count(t.Checked, "verdict"))
+	if t.Alone > 0 {
+		text += ", and reached " + human.Thousands(t.Alone) + " alone"
+	}
 	if t.BudgetEnded > 0 {
 		text += "; its budget ended on " + human.Thousands(t.BudgetEnded)
 	}
