@@ -147,10 +147,10 @@ func (c *checker) collectClaims() {
 			}
 			continue
 		}
-		if o.Revision == 0 && changeOf(o) != changesNothing {
-			continue // it may have read a write of its own that a later step replaced
-		}
 		forEachPair(o.Transaction.Ran(), o.Transaction.Results, func(s *history.Step, p *history.Pair) {
+			if s.Revision == 0 && o.Revision == 0 && changeOf(o) != changesNothing {
+				return // it may have read a write of its own that a later step replaced
+			}
 			add(uint64(p.Revision), p.Key, p.Value, by, s.KeysOnly, false)
 			if p.Creation != p.Revision {
 				add(uint64(p.Creation), p.Key, "", by, true, true)
