@@ -38,11 +38,11 @@ func (t *Tally) Add(seed uint64, c Confirmation) {
 	t.Checked++
 }
 
-// String returns a clause that has porcupine as its subject: "confirmed 97 of 97 verdicts".
+// String returns a clause that has porcupine as its subject: "confirmed 97 of 97 checks".
 func (t Tally) String() string {
-	text := fmt.Sprintf("confirmed %s of %s", human.Thousands(t.Confirmed), human.Count(t.Checked, "verdict"))
+	text := fmt.Sprintf("confirmed %s of %s", human.Thousands(t.Confirmed), human.Count(t.Checked, "check"))
 	if t.Alone > 0 {
-		text += ", and reached " + human.Thousands(t.Alone) + " alone"
+		text += ", and decided " + human.Thousands(t.Alone) + " alone"
 	}
 	if t.BudgetEnded > 0 {
 		text += "; its budget ended on " + human.Thousands(t.BudgetEnded)
@@ -51,7 +51,7 @@ func (t Tally) String() string {
 		text += fmt.Sprintf("; %s unconfirmed, such as seed %d", human.Thousands(t.Unconfirmed), t.UnconfirmedSeed)
 	}
 	if t.NotRun > 0 {
-		text += "; " + human.Count(t.NotRun, "seed") + " had no verdict on a history"
+		text += "; " + human.Count(t.NotRun, "seed") + " had no history to check"
 	}
 	return text
 }

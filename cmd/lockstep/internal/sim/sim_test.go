@@ -61,7 +61,7 @@ CPU         120.0 s, 10.3 seeds/s per core
 simulated   20h0m0s, 1,200 times real time
 events      5,000,000, 83,333/s
 operations  500,000: done 499,000, unknown 1,000
-porcupine   confirmed 0 of 0 verdicts
+porcupine   confirmed 0 of 0 checks
 twice       77 seeds ran in two processes each, to compare
 slowest     seed 8, 1.00 s
 
