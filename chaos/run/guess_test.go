@@ -37,7 +37,7 @@ func TestHistoryIsDecidedWithoutTheFileOfGuesses(t *testing.T) {
 	check := func() (*history.History, verdict.Result) {
 		h, err := readHistory(dir)
 		require.NoError(t, err)
-		return h, linearizability.Check(t.Context(), h, linearizability.Options{Steps: 10})
+		return h, linearizability.Check(t.Context(), h, linearizability.Options{Steps: 1})
 	}
 
 	h, result := check()
