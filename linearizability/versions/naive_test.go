@@ -288,6 +288,9 @@ func checkWithPorcupine(h *history.History, newest uint64) bool {
 			r := o.Revision
 			if o.Kind == history.Transact && onlyOldNaive(o.Transaction) &&
 				r <= uint64(o.Transaction.Then[0].Revision) {
+				if r != 0 && r < uint64(o.Transaction.Then[0].Revision) {
+					return nil // neither the revision that was read, nor the newest
+				}
 				r = max(n.revision, uint64(o.Transaction.Then[0].Revision)) // no matter when
 				n.revision = r
 				if _, real, _ := n.do(o, r); matches(o, &real) {
