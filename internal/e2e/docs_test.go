@@ -234,10 +234,11 @@ func TestTheCheckersExamplesWork(t *testing.T) {
 	require.NotNil(t, history)
 	writeFile(t, r.path, "history.jsonl", history[1])
 	all := examples(page)
-	require.Len(t, all, 2)
-	for _, e := range all {
+	findings := []string{"stale-read", "stale-read", "porcupine found the violation"}
+	require.Len(t, all, len(findings))
+	for i, e := range all {
 		out := walkthrough.Step{Script: e.command, ExitCode: 1}.Run(t, r.shell(within(t), e.command))
-		require.Contains(t, out, "stale-read")
+		require.Contains(t, out, findings[i])
 		require.NoError(t, os.Remove(filepath.Join(r.path, "report.html")))
 	}
 	writeFile(t, r.path, "history.jsonl", strings.Replace(history[1], `"observed":"v1"`, `"observed":"v2"`, 1))
