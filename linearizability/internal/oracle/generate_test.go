@@ -11,7 +11,7 @@ type sample struct {
 	falsified    string   // the name of the falsified field, or ""
 	features     []string // what the generator used, sorted
 	linearizable bool     // the exact answer for the entire store
-	mayPass      bool     // linearizable, but for revisions across keys that no verdict covers
+	mayPass      bool     // linearizable, except for revisions across keys that no verdict covers
 }
 
 type generator struct {

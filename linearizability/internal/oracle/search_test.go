@@ -55,7 +55,7 @@ func (s *search) collectRevisions(o *operation) {
 	})
 }
 
-// choices returns the revisions from low to high that are worth trying. No result tells apart the
+// choices returns the revisions from low to high that are worth trying. No result separates the
 // revisions between two named numbers, and the lowest of them leaves most room for later writes.
 func (s *search) choices(low, high int) []int {
 	if !s.contract {
