@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -55,12 +56,21 @@ func (p scriptProbe) run(t *testing.T, c *testcluster.Cluster, wrapper string) {
 	const same = `same() { "$@" > bare; $LOCK "$@" > locked; diff bare locked && echo same; }; `
 	shell := lockShell(t, c, wrapper, "-c", same+p.script)
 	shell.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
-	shell.Cancel = func() error { return syscall.Kill(-shell.Process.Pid, syscall.SIGKILL) }
+	shell.Cancel = func() error {
+		session := strconv.Itoa(shell.Process.Pid)
+		processes, err := exec.Command("ps", "-s", session, "-o", "pid,ppid,stat,wchan,args").Output()
+		t.Logf("the script timed out; its processes (error of ps: %v):\n%s", err, processes)
+		return syscall.Kill(-shell.Process.Pid, syscall.SIGKILL)
+	}
 	var errs strings.Builder
 	shell.Stderr, shell.WaitDelay = &errs, waitTimeout
 	out, _ := shell.Output() // the probes print the codes that matter
 	require.Equal(t, p.want, strings.Join(strings.Fields(string(out)), " "), errs.String())
 }
+
+// brokenPipe opens descriptor 5 on a pipe that has no reader. It uses no process substitution: if
+// that ends at once, `wait $!` in bash 5.2 sometimes blocks until all other children have ended.
+const brokenPipe = `mkfifo broken; exec 4<> broken 5> broken 4<&-; `
 
 var flockScriptProbes = []scriptProbe{
 	{"descriptors", `echo a > a; echo b > b; $LOCK sh -c 'cat <&3; cat <&9' 3< a 9< b`, "a b"},
@@ -78,6 +88,7 @@ var flockScriptProbes = []scriptProbe{
 	{"nohup", `nohup $LOCK sh -c 'echo > ready; ./await go; echo survived' & ./await ready
 		kill -HUP $!; sleep 0.3; echo > go; wait $!; echo $?`, "survived 0"},
 	{"sigpipe", `$LOCK yes | head -1; echo ${PIPESTATUS[0]}`, "y 141"},
+	{"closed-stdout", brokenPipe + `$LOCK echo a >&5; echo $?`, "141"},
 	{"limits-and-umask", `ulimit -Sn 200; umask 027; same sh -c 'cat /proc/self/limits; umask; pwd'`, "same"},
 	{"environment", `same sh -c 'env | grep -v "^LOCKSTEP_LOCK\(_REVISION\)\?=\|^_=" | sort'`, "same"},
 	{"group-and-session", `same cut -d ' ' -f 5-7 /proc/self/stat`, "same"},
@@ -92,7 +103,7 @@ var flockScriptProbes = []scriptProbe{
 	{"dot-in-path", `echo a | PATH=.:$PATH $LOCK ask`, "asking got a"},
 	{"no-path", `env -u PATH $LOCK echo a`, "a"},
 	{"arguments", `$LOCK head -c 4 /proc/self/cmdline; $LOCK printf ' [%s]' '' --json`, "head [] [--json]"},
-	{"closed-stderr", `$LOCK ./pause > /dev/null & ./await ready; exec 5> >(:); wait $!
+	{"closed-stderr", brokenPipe + `$LOCK ./pause > /dev/null & ./await ready
 		$LOCK echo ran 2>&5 & sleep 0.5; kill $(cat pid); wait $!; echo $?`, "ran 0"},
 }
 
@@ -206,7 +217,7 @@ func TestALockEndsTheProcessesOfItsCommand(t *testing.T) {
 			$LOCKSTEP kv put "$($LOCKSTEP kv list --keys-only $NAME/)" v > /dev/null; wait $!; echo $?`, "pausing 143"},
 		{"ignore-another-signal", `$LOCK env --ignore-signal=PIPE sh -c 'kill -PIPE $$; echo survived'`, "survived"},
 		{"daemon-continues", `$LOCK sh -c 'setsid ./pause & ./await ready' > /dev/null; gone; kill $(cat pid)`, "runs"},
-		{"closed-stderr", `exec 5> >(:); wait $!; $PATIENT sh -c 'sh worker 2> /dev/null; :' 2>&5 &
+		{"closed-stderr", brokenPipe + `$PATIENT sh -c 'sh worker 2> /dev/null; :' 2>&5 &
 			./await ready; lose; wait $!; echo $?`, "cleaned 0 143"},
 		{"blocked-stderr", `mkfifo fifo; exec 5<> fifo; dd if=/dev/zero of=fifo oflag=nonblock 2> /dev/null
 			$LOCK ./pause 2>&5 & ./await ready; lose; wait $!; gone`, "pausing gone"},
