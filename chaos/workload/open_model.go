@@ -13,7 +13,8 @@ const (
 	// OpenTimeout is how long an operation of the open model may take. One that fails counts as if
 	// it had taken that long.
 	OpenTimeout = 5 * time.Second
-	// openInFlightMax limits the outstanding operations on one connection. Further ones fail.
+	// openInFlightMax limits the outstanding operations on one connection. Further ones are not
+	// sent. Their Timing is OpenTimeout, but the Timeline counts only the store's outcomes.
 	openInFlightMax = 1000
 	// anyNodeShare is the share of the operations that the client with all nodes sends.
 	anyNodeShare = 1.0 / 3
@@ -61,7 +62,6 @@ func (l *Load) sendOpen(c *connection, node int, name string, rate float64) {
 			o.Client = int32(node*openInFlightMax + clients)
 			l.o.Recorder.Name(o.Client, fmt.Sprintf("%s-%d", name, clients))
 		default:
-			l.o.Timeline.observe(o.kind, name, t.Write, history.Refused, 0)
 			l.recordTiming(t)
 			continue
 		}
