@@ -293,3 +293,24 @@ func TestAStoreThatCannotBeFilled(t *testing.T) {
 			"memory: the keys could not be written: a key was tried 20 times: full")
 	})
 }
+
+// The memory of a store that refuses writes does not grow, so the result must show the refusals.
+func TestMemoriesCountFailedWrites(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := subjectIn(t, &memoryClient{keys: map[string]string{}, slow: time.Millisecond}, "put", nil)
+		s.Store = fakeStore{"this process"}
+		lastSample := func() Memory {
+			samples, err := s.Memories(t.Context(), Model{Workers: 1, For: 20 * time.Millisecond}, 1, nil)
+			require.NoError(t, err)
+			return samples[1]
+		}
+		healthy := lastSample()
+		require.Equal(t, 20, healthy.Done)
+		require.Zero(t, healthy.Failed)
+
+		s.clients[0] = delayedClient{refusingClient{}}
+		full := lastSample()
+		require.Zero(t, full.Done)
+		require.Positive(t, full.Failed)
+	})
+}

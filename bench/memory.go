@@ -10,12 +10,15 @@ import (
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/usage"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
+	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
 // Memory is the resident memory of each node at one time.
 type Memory struct {
 	After time.Duration // since the start of the load
 	Nodes []int64       // bytes
+	// Done and Failed count the operations of the load. Only the last sample has them.
+	Done, Failed int
 }
 
 // Memories samples the nodes' memory once before the load, right after the preload, and then the
@@ -43,11 +46,16 @@ func (s *Subject) Memories(
 		}
 	})
 	m.Warmup = 0
-	_, err = s.Run(ctx, m, progress)
+	r, err := s.Run(ctx, m, progress)
 	if err != nil {
 		stop()
 	}
 	sampler.Wait()
+	if err == nil {
+		last := &all[len(all)-1]
+		last.Done = r.Count(history.Done)
+		last.Failed = r.Count(history.Refused) + r.Count(history.Unknown)
+	}
 	return all, cmp.Or(err, failed)
 }
 

@@ -19,6 +19,10 @@ type memorySample struct {
 	Store string  `json:"store"`
 	After float64 `json:"after_seconds"`
 	Nodes []int64 `json:"nodes_bytes"`
+	// Done and Failed count the overwrites, in a store's last sample. A store that does fewer of
+	// them also keeps fewer old values.
+	Done   int `json:"done,omitempty"`
+	Failed int `json:"failed,omitempty"`
 }
 
 // memory measures the resident memory of each store's nodes after the keys were loaded, and then
@@ -30,7 +34,7 @@ func memory(t *testbed) experiment[memorySample] {
 		measure: func(ctx context.Context, s *subject, rows []memorySample) ([]memorySample, error) {
 			samples, err := s.Memories(ctx, t.model, memorySamples, func(p load.Progress) { t.showLoad(s.Name, p) })
 			for _, m := range samples {
-				rows = append(rows, memorySample{s.Name, m.After.Seconds(), m.Nodes})
+				rows = append(rows, memorySample{s.Name, m.After.Seconds(), m.Nodes, m.Done, m.Failed})
 			}
 			return rows, err
 		},
@@ -45,6 +49,14 @@ func memory(t *testbed) experiment[memorySample] {
 				store, when = "", fmt.Sprintf("after %.0f s", r.After)
 			}
 			return []column{{"", store}, {"", when}, {"", fmt.Sprintf("%d MiB", slices.Max(r.Nodes)>>20)}}
+		},
+		notes: func(rows []memorySample) {
+			for _, r := range rows {
+				if r.Done+r.Failed > 0 {
+					fmt.Fprintf(t.out, "\n%s: %s overwrites were done, and %s failed\n",
+						r.Store, human.Thousands(r.Done), human.Thousands(r.Failed))
+				}
+			}
 		},
 	}
 }
