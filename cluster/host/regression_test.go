@@ -61,10 +61,11 @@ func (c *loadGenerator) client(m *member, number int) {
 }
 
 // A thousand clients at once, while snapshots of a large map are written, do not keep heartbeats
-// from being sent: the leader stays.
+// from being sent: the leader stays. It runs alone, because the goroutines of other tests would
+// delay the heartbeats too.
 func TestACrowdAndSnapshotsDoNotChangeTheLeader(t *testing.T) {
 	keys, writes := short.Pick(10_000, 50_000), short.Pick(8, 24)
-	g := newGroup(t, 3, func(c *Config) {
+	g := newSerialGroup(t, 3, func(c *Config) {
 		c.Raft.Tick, c.Raft.ElectionTicks, c.Raft.HeartbeatTicks = Default().Raft.Tick, 50, 1
 		c.Raft.SnapshotBytes, c.Raft.TailBytes, c.Raft.TailEntries = 1<<20, 8<<20, 1000
 	}).start()
