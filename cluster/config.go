@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3"
 )
@@ -103,6 +104,10 @@ type Config struct {
 	// The node then sends no health messages, and lists no slow nodes. A leader whose disk hangs
 	// still resigns.
 	IgnoreSlowNodes bool
+
+	// Engine starts the Raft library; nil: etcd's. With another one, the node is only as
+	// deterministic as that library.
+	Engine engine.Starter
 
 	// Logger receives raft's log lines; nil discards them. It does not affect behavior.
 	Logger raft.Logger

@@ -1,8 +1,10 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
@@ -16,7 +18,7 @@ import (
 type Node struct {
 	config  Config
 	knobs   knobs.Set // those of Config.Machine
-	raw     *raft.RawNode
+	raw     engine.Raft
 	log     *logCache
 	machine *kv.Machine
 	members Membership
@@ -107,7 +109,8 @@ func New(c Config, r Recovered) (*Node, error) {
 	if err := n.replay(r.Progress); err != nil {
 		return nil, err
 	}
-	if n.raw, err = raft.NewRawNode(c.raftConfig(log, n.machine.Applied())); err != nil {
+	starter := cmp.Or[engine.Starter](c.Engine, engine.EtcdStarter{})
+	if n.raw, err = starter.Start(c.raftConfig(log, n.machine.Applied())); err != nil {
 		return nil, fmt.Errorf("cluster: %w", err)
 	}
 	return n, nil
@@ -256,6 +259,8 @@ func (n *Node) onReady(rd raft.Ready) {
 			n.onStorageAppend(m)
 		case m.GetType() == raftpb.MsgStorageApply:
 			n.applies.push(m)
+		case m.GetType() == raftpb.MsgVote && n.isInstalling():
+			// A node without a machine must not win. With pre-vote, it does not get this far.
 		case m.GetType() == raftpb.MsgVote, n.mustBeDurableFirst(m):
 			late = append(late, m)
 		default:

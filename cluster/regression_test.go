@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
+	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 	"pgregory.net/rapid"
 )
@@ -406,10 +407,10 @@ func TestNoOldChangeIsMadeToTheMembersOfASnapshot(t *testing.T) {
 	id := s.nodes[3].appends[0].ID
 	// of what was asked first: the snapshot's mark is still being written
 	s.step(3, Event{Kind: EventPersisted, ID: id})
-	require.Contains(t, s.nodes[3].node.raw.Status().Config.Voters.IDs(), uint64(4))
+	require.Contains(t, s.nodes[3].node.raw.(*raft.RawNode).Status().Config.Voters.IDs(), uint64(4))
 	s.step(3, Event{Kind: EventPersisted, ID: id + 1})
 	require.EqualValues(t, 9, s.nodes[3].node.machine.Applied())
-	require.Contains(t, s.nodes[3].node.raw.Status().Config.Voters.IDs(), uint64(4))
+	require.Contains(t, s.nodes[3].node.raw.(*raft.RawNode).Status().Config.Voters.IDs(), uint64(4))
 }
 
 // In a rolling restart the leader stops just after the others have restarted. If they ignored its

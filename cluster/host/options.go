@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -28,9 +29,11 @@ func completePeers(c *Config) {
 // assigned to this start of the node.
 func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 	c := &h.config
-	tick := int64(c.Raft.Tick)
+	tick, linked := int64(c.Raft.Tick), engine.Linked()
+	runtime := engine.Runtime{TickNanos: tick, Wake: h.queue.signal, Go: h.goroutines.Go, Done: h.ctx.Done()}
 	return cluster.Config{
 		ID: h.Identity().Node, Epoch: epoch,
+		Engine: engine.NewStarter(runtime), AppendsInflightMax: linked.AppendsInflightMax,
 		TickNanos: tick, ElectionTicks: c.Raft.ElectionTicks, HeartbeatTicks: c.Raft.HeartbeatTicks,
 		// The host enforces the deadlines of requests. The node's own timeout is a later backstop.
 		RequestTicks:    int(2*int64(c.Server.RequestTimeout)/tick) + 1,
@@ -39,7 +42,7 @@ func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 		TailEntries: c.Raft.TailEntries, TailBytes: uint64(c.Raft.TailBytes),
 		DataBytesMax: int64(c.KV.DataBytesMax),
 		LeaseReads:   c.Raft.LeaseReads, LeaseDriftNanos: int64(c.Raft.LeaseDrift),
-		IgnoreSlowNodes: c.Raft.IgnoreSlowNodes,
+		IgnoreSlowNodes: c.Raft.IgnoreSlowNodes || !linked.Has(engine.LeaderTransfer),
 		Logger:          raftLogger{h.log},
 		Machine:         machineOptions(c), Limits: clusterLimits(c),
 		MemoryBytes: h.memoryBytes, MemoryLimit: uint64(c.MemoryLimit),

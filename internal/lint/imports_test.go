@@ -110,7 +110,8 @@ func withinAny(dir string, parents []string) bool {
 func TestTheProductImportsNoTool(t *testing.T) {
 	inRoot(t)
 	product := []string{
-		"kv", "cluster", "internal/kvconvert", "internal/lib", "internal/peering", "internal/statustext",
+		"kv", "cluster", "internal/engine", "internal/kvconvert", "internal/lib", "internal/peering",
+		"internal/statustext",
 	}
 	for _, dir := range product {
 		require.DirExists(t, dir, "a part of the product has moved; correct the list")
@@ -148,7 +149,7 @@ func TestSimNeverImportsTheRealDriver(t *testing.T) {
 var pure = []string{
 	"kv", "cluster", "cluster/client/policy", "cluster/replica", "cluster/storage", "cluster/watch",
 	"internal/kvconvert", "internal/lib/crosscheck", "internal/lib/knobs", "internal/lib/manual", "internal/lib/tasks",
-	"internal/lib/wire",
+	"internal/lib/wire", "internal/engine",
 	"internal/peering", "sim/plan",
 }
 
