@@ -3,7 +3,7 @@
 # Written for GNU make 3.81 (macOS) and a POSIX sh.
 
 GO      ?= go
-DIR     ?= ./data
+DIR     ?= ./data$(SUFFIX)
 NODES   ?= 3
 ARGS    ?=
 FUZZ    ?= 10m
@@ -25,6 +25,17 @@ PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
 IN_SIM_NODES := cd sim/nodes && GOWORK="$$PWD/shared-cache.work"
 
+# ENGINE=raft-core makes up, down, run, chaos, soak, bench, failover and sim-nodes use that Raft
+# library; see docs/raft-core.md. Another value in the environment belongs to another program.
+ifeq ($(origin ENGINE),command line)
+ifneq ($(words $(ENGINE) $(filter etcd-raft raft-core,$(ENGINE)))$(word 2,$(ENGINE)),2)
+$(error no engine is called "$(ENGINE)"; use ENGINE=etcd-raft or ENGINE=raft-core)
+endif
+endif
+SUFFIX       := $(addprefix -,$(filter raft-core,$(ENGINE)))
+LOCKSTEP     := bin/lockstep$(SUFFIX)
+IN_RAFT_CORE := cd cmd/lockstep/lockstep-raft-core && GOWORK="$$PWD/shared-cache.work"
+
 # Everything is built as the released binary is, so that each package is compiled only once. With cgo
 # a node could not set the timer slack of its threads, and would use more CPU time. To get debug
 # information, run: GOFLAGS=-gcflags=all= make build
@@ -34,7 +45,7 @@ export GOFLAGS     := $(RELEASE_FLAGS) $(filter-out $(RELEASE_FLAGS),$(shell $(G
 export GO
 
 .DEFAULT_GOAL := help
-.PHONY: up down build run image binary release
+.PHONY: up down build build-raft-core run image binary release
 .PHONY: sim sim-nodes chaos check test test-all test-quick soak fuzz search sim-bugs sim-mutants sim-etcd chaos-canary sim-cover cover
 .PHONY: bench failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
 .PHONY: peers etcd-compat etcd-suite etcd-apps kube kube-storage kube-move kube-bench kube-apiserver kube-runner
@@ -44,20 +55,24 @@ export GO
 
 # NODES=5 DIR=/var/tmp/five
 up: build ## start three nodes on this machine, with their data in ./data; Ctrl-C stops them
-	@bin/lockstep up --dir $(DIR) $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
+	@$(LOCKSTEP) up --dir $(DIR) $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
 
 down: build ## stop the nodes that `make up` started; their data stays
-	@bin/lockstep down --dir $(DIR)
+	@$(LOCKSTEP) down --dir $(DIR)
 
 # Standard output stays empty, so that the verdict of a tool comes first. `make -s` prints nothing.
-build: ## build bin/lockstep
+build: $(if $(SUFFIX),build$(SUFFIX)) ## build bin/lockstep
 	@mkdir -p bin
 	@$(if $(findstring s,$(firstword -$(MAKEFLAGS))),,echo "building bin/lockstep" >&2)
 	@$(GO) build -buildvcs=false -ldflags '$(LDFLAGS)' -o bin/lockstep ./cmd/lockstep
 
+build-raft-core: ## build bin/lockstep-raft-core, which has the experimental engine
+	@$(if $(findstring s,$(firstword -$(MAKEFLAGS))),,echo "building bin/lockstep-raft-core" >&2)
+	@$(IN_RAFT_CORE) $(GO) build -buildvcs=false -ldflags '$(LDFLAGS)' -o ../../../bin/lockstep-raft-core .
+
 # ARGS="serve --config FILE"
 run: build ## build bin/lockstep and run it with ARGS
-	@bin/lockstep $(ARGS)
+	@$(LOCKSTEP) $(ARGS)
 
 # IMAGE=name:tag
 image: binary ## build the container image `lockstep`, without pulling a base image
@@ -75,7 +90,7 @@ release: ## build archives, Debian packages, the image and the chart into dist/ 
 
 # ARGS="--seeds 100 --from 4000"
 sim: build ## run simulated clusters under faults (1 min)
-	@bin/lockstep sim $(ARGS)
+	@$(LOCKSTEP) sim $(ARGS)
 	@echo "make sim-nodes also simulates the servers, the transport and real clients" >&2
 
 # ARGS="--seed 17 --debug". ARGS=--help lists the flags.
@@ -86,7 +101,7 @@ sim-nodes: ## run complete nodes and real clients from a seed (1 min; 3 min the 
 
 # ARGS="--nodes 5 --for 10m --faults kill,pause"
 chaos: build ## run real nodes under faults, and check what their clients saw (2 min)
-	@bin/lockstep chaos $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
+	@$(LOCKSTEP) chaos $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
 
 check: build ## check the last histories of sim, sim-nodes and chaos, and known violations
 	@$(GO) run ./internal/devtools/check
@@ -102,7 +117,7 @@ test-quick: test ## the same as test
 
 # ARGS="--nodes 5 --seed 7"
 soak: build ## run chaos for longer; fail if a recovery takes more than 3 s (30 min)
-	@bin/lockstep chaos --for 30m --recovery-max 3s $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
+	@$(LOCKSTEP) chaos --for 30m --recovery-max 3s $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
 
 # FUZZ=1h
 fuzz: ## run all fuzz tests (10 min)
@@ -146,12 +161,12 @@ cover: ## measure how much of the code the quick Go tests run
 # Without ARGS, a run of HTTP at a fixed rate follows.
 bench: build ## measure throughput and latency; includes etcd after `make peers` (3 min)
 	@if [ ! -x bin/peers/etcd ]; then echo "etcd is not built and left out; make peers builds it" >&2; fi
-	@bin/lockstep bench compare lockstep-grpc lockstep-etcd $$(if [ -x bin/peers/etcd ]; then echo etcd-leader etcd; fi) lockstep-stream lockstep-http noop-grpc --keys 20000 --for 2s --warmup 500ms $(ARGS)
-	@$(if $(ARGS),true,echo; bin/lockstep bench run lockstep-http --workload mixed --keys 10000 --rate 3000 --for 5s --out reports/bench-open)
+	@$(LOCKSTEP) bench compare lockstep-grpc lockstep-etcd $$(if [ -x bin/peers/etcd ]; then echo etcd-leader etcd; fi) lockstep-stream lockstep-http noop-grpc --keys 20000 --for 2s --warmup 500ms $(ARGS)
+	@$(if $(ARGS),true,echo; $(LOCKSTEP) bench run lockstep-http --workload mixed --keys 10000 --rate 3000 --for 5s --out reports/bench-open)
 
 # ARGS="lockstep-grpc etcd --rounds 5 --kill-max 1s"
 failover: build ## measure how long writes wait when the leader stops or is killed
-	@bin/lockstep bench failover $(ARGS)
+	@$(LOCKSTEP) bench failover $(ARGS)
 
 # ARGS="--nodes 3"
 bench-etcd: build ## measure ranges, transactions, watches and leases against etcd (15 min)

@@ -44,8 +44,8 @@ require (
 	go.etcd.io/bbolt v1.5.0
 	// The messages of etcd's API, and the error texts that its clients compare.
 	go.etcd.io/etcd/api/v3 v3.7.4
-	// Raft as a state machine without I/O. It replaces github.com/shrtyk/raft-core, which no module
-	// proxy serves and whose interfaces can't be implemented by other modules.
+	// Raft as a state machine without I/O. It is the default engine. The other one, raft-core, is a
+	// dependency only of the module in cmd/lockstep/lockstep-raft-core.
 	go.etcd.io/raft/v3 v3.7.0
 	// Traces, in a form that every collector accepts.
 	go.opentelemetry.io/otel v1.45.0

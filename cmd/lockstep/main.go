@@ -15,47 +15,6 @@ package main
 
 //go:generate go test -run TestCommandReference -update
 
-import (
-	"errors"
-	"fmt"
-	"io"
-	"os"
-	"runtime/debug"
+import "github.com/lockstepdb/lockstep/cmd/lockstep/internal/commands"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/commands"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
-	"github.com/lockstepdb/lockstep/internal/lib/exit"
-)
-
-func main() {
-	os.Exit(run(lock.Args(), os.Stdin, os.Stdout, os.Stderr))
-}
-
-// run executes a command line and returns the exit code. It takes the standard streams as
-// arguments, so that tests can call it.
-func run(line []string, in io.Reader, out, errs io.Writer) (code int) {
-	root := commands.NewRoot()
-	defer func() {
-		if p := recover(); p != nil {
-			fmt.Fprintf(root.ErrOrStderr(), "lockstep: internal error: %v; please report it with the lines below\n%s",
-				p, debug.Stack())
-			code = int(exit.Internal)
-		}
-		cli.FlushOutput(root.OutOrStdout(), root.ErrOrStderr())
-	}()
-	cli.SetArgs(root, line)
-	root.SetIn(in)
-	root.SetOut(out)
-	root.SetErr(errs)
-	err := root.Execute()
-	if errors.Is(err, cli.ErrReaderGone) {
-		return cli.ExitBySIGPIPE(root)
-	}
-	// An error without text only carries an exit code. `lockstep lock` returns such an error to
-	// pass on the exit code of its child process.
-	if err != nil && err.Error() != "" {
-		fmt.Fprintf(root.ErrOrStderr(), "lockstep: %s\n", exit.OneLine(cli.TrimErrorPrefix(err).Error()))
-	}
-	return int(exit.CodeOf(err))
-}
+func main() { commands.Main() }

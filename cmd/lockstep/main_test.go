@@ -21,6 +21,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+var run = commands.Run
+
 // progressLines matches the progress and outage lines that slow commands add to stderr.
 var progressLines = regexp.MustCompile(`(?m)^((\[[#.]+\]|waiting for the cluster:|resumed after|reading:) .*|` +
 	`[a-z ]+ [\d.,]+ [KMG]iB|node \d+: .* \(\w+s\))\n`)
