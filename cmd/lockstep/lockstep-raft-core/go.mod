@@ -8,6 +8,7 @@ require (
 	github.com/lockstepdb/lockstep v0.0.0
 	// The guards of package raftcore depend on the internals of this version.
 	github.com/shrtyk/raft-core v0.1.7
+	github.com/stretchr/testify v1.12.1
 	go.etcd.io/raft/v3 v3.7.0
 	google.golang.org/protobuf v1.36.12
 )
