@@ -10,6 +10,7 @@ package engine
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // The names of the engines, as status and reports show them.
@@ -72,6 +73,15 @@ func (e Engine) Require(f Feature) error {
 		return nil
 	}
 	return &UnsupportedError{Engine: e.Name, Feature: f}
+}
+
+// CheckSize returns an error unless the engine can run a cluster with that number of nodes.
+func (e Engine) CheckSize(nodes int) error {
+	if e.Sizes == nil || slices.Contains(e.Sizes, nodes) {
+		return nil
+	}
+	sizes := strings.ReplaceAll(strings.Trim(fmt.Sprint(e.Sizes), "[]"), " ", " or ")
+	return fmt.Errorf("the engine %s needs %s nodes, not %d", e.Name, sizes, nodes)
 }
 
 // UnsupportedError reports a call or a setting that needs a feature which the engine lacks.

@@ -4276,8 +4276,10 @@ type StatusResponse struct {
 	Waiting string `protobuf:"bytes,30,opt,name=waiting,proto3" json:"waiting,omitempty"`
 	// This node's evidence of wrong data directories. Any element needs an operator.
 	Contradictions []*Contradiction `protobuf:"bytes,31,rep,name=contradictions,proto3" json:"contradictions,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// The node's Raft library: etcd-raft or raft-core. Empty: an earlier release, with etcd-raft.
+	Engine        string `protobuf:"bytes,32,opt,name=engine,proto3" json:"engine,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StatusResponse) Reset() {
@@ -4525,6 +4527,13 @@ func (x *StatusResponse) GetContradictions() []*Contradiction {
 		return x.Contradictions
 	}
 	return nil
+}
+
+func (x *StatusResponse) GetEngine() string {
+	if x != nil {
+		return x.Engine
+	}
+	return ""
 }
 
 // Contradiction is evidence that a data directory is not the one that the cluster relies on.
@@ -5718,7 +5727,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12!\n" +
 	"\fgrpc_address\x18\x03 \x01(\tR\vgrpcAddress\x12!\n" +
 	"\fhttp_address\x18\x04 \x01(\tR\vhttpAddress\"\x0f\n" +
-	"\rStatusRequest\"\x8f\b\n" +
+	"\rStatusRequest\"\xa7\b\n" +
 	"\x0eStatusResponse\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\x04R\x04node\x12\x12\n" +
@@ -5755,7 +5764,8 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\n" +
 	"slow_nodes\x18\x1d \x03(\v2\x18.lockstep.kv.v1.SlowNodeR\tslowNodes\x12\x18\n" +
 	"\awaiting\x18\x1e \x01(\tR\awaiting\x12E\n" +
-	"\x0econtradictions\x18\x1f \x03(\v2\x1d.lockstep.kv.v1.ContradictionR\x0econtradictions\"g\n" +
+	"\x0econtradictions\x18\x1f \x03(\v2\x1d.lockstep.kv.v1.ContradictionR\x0econtradictions\x12\x16\n" +
+	"\x06engine\x18  \x01(\tR\x06engine\"g\n" +
 	"\rContradiction\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04peer\x18\x02 \x01(\x04R\x04peer\x12\x14\n" +

@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
@@ -31,7 +32,7 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 		CommitIndex: st.Commit, AppliedIndex: st.Applied, SnapshotIndex: st.Snapshot, Revision: stats.Revision,
 		Keys: uint64(stats.Keys), DataBytes: uint64(stats.DataBytes), DataBytesMax: uint64(st.DataBytesMax),
 		Sessions: uint64(stats.Sessions), Version: s.Version, Ready: s.UnreadyReason() == "", Epoch: st.Epoch,
-		Leases: uint64(m.LeaseCount()), Watchers: uint64(watchers), Warnings: s.Warnings}
+		Leases: uint64(m.LeaseCount()), Watchers: uint64(watchers), Warnings: s.Warnings, Engine: engine.Linked().Name}
 	r.DataVersion, r.HistoryAdvice, r.HistoryComplete = m.Version(), s.HistoryAdvice(), service.IsHistoryComplete(m)
 	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis =
 		uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()

@@ -6,6 +6,7 @@ import (
 	"runtime/debug"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/spf13/cobra"
 )
 
@@ -21,12 +22,14 @@ type Version struct {
 	Commit   string `json:"commit,omitempty"`
 	Go       string `json:"go"`
 	Platform string `json:"platform"`
+	Engine   string `json:"engine"`
 }
 
 // Current returns the version of the running binary: the one that the linker set, else the module
 // version that the Go toolchain recorded, else "devel".
 func Current() Version {
 	v := Version{Version: version, Commit: commit, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
+	v.Engine = engine.Linked().Name
 	if v.Version == "" {
 		v.Version = moduleVersion()
 	}
