@@ -12,6 +12,7 @@ import (
 	"crypto/tls"
 	"errors"
 
+	"github.com/lockstepdb/lockstep/internal/harness/store"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -85,11 +86,13 @@ type Claims struct {
 	// Coordination means that Lockstep's Go client can use watches, leases and locks at the gRPC
 	// addresses.
 	Coordination bool
+	// Engine names the Raft library of Lockstep's nodes. It is empty for other stores.
+	Engine string
 }
 
-// String returns the store's name and its main claims.
+// String returns the store's name, its engine and its main claims.
 func (c Claims) String() string {
-	text := c.Store
+	text := store.Title(c.Store, c.Engine)
 	for _, part := range []struct {
 		claimed bool
 		name    string

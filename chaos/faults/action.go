@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/network"
 	"github.com/lockstepdb/lockstep/chaos/timens"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -81,9 +82,22 @@ func isPeerFault(k plan.Kind) bool {
 	return slices.Contains([]plan.Kind{plan.Partition, plan.Isolate, plan.OneWay, plan.Ring, plan.Flap, plan.Clog}, k)
 }
 
+// CheckEngine returns an error if nodes with the engine of that name can't recover from a kind of
+// fault. An empty name allows all kinds.
+func CheckEngine(name string, k plan.Kind) error {
+	err := engine.Named(name).Require(engine.MemberChanges)
+	if err == nil || !destroysData(k) {
+		return nil
+	}
+	return fmt.Errorf("%w, so it can't replace a node", err)
+}
+
 // unsupportedReason explains why the store or the harness cannot support a kind of fault. It
 // returns "" if they can.
 func (j *Injector) unsupportedReason(k plan.Kind) string {
+	if err := CheckEngine(j.o.Driver.Claims().Engine, k); err != nil {
+		return err.Error()
+	}
 	_, replaces := j.o.Driver.(driver.Replacer)
 	_, verifies := j.o.Driver.(operator)
 	_, rots := j.o.Driver.(driver.Corrupter)

@@ -6,6 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/driver/native"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/stretchr/testify/require"
 )
 
@@ -16,6 +17,17 @@ type storeWithID struct {
 }
 
 func (s *storeWithID) MemberID(driver.Place) (uint64, error) { return s.id, nil }
+
+func TestAnEngineThatReplacesNoNodeKeepsItsData(t *testing.T) {
+	store := native.New("", "test", nil)
+	store.Engine = engine.RaftCore
+	j := NewInjector(Options{Plan: &Plan{}, Driver: store})
+	kinds, err := Parse("wipe,rot,directory", nil)
+	require.NoError(t, err)
+	for _, k := range kinds {
+		require.Contains(t, j.unsupportedReason(k), "the engine raft-core")
+	}
+}
 
 func TestAReplacementWithoutADataLossIsAViolation(t *testing.T) {
 	store := &storeWithID{native.New("", "test", []string{native.AutoReplaceFlag}), 1}

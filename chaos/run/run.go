@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/workload"
+	"github.com/lockstepdb/lockstep/internal/harness/store"
 	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability"
@@ -113,10 +114,11 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 		return nil, err
 	}
 	defer file.Close()
+	claims := o.Driver.Claims()
 	r.recorder, err = linearizability.NewRecorder(file, linearizability.RecorderOptions{Origin: history.Origin{
-		Store: o.Driver.Claims().Store, Command: o.Command, Seed: o.Plan.Seed, HasSeed: true,
-		Revisions: o.Driver.Claims().Revisions, Transactions: o.Driver.Claims().Transactions,
-		AlwaysRevision: o.Driver.Claims().AlwaysRevision, Guesses: o.Driver.Claims().Coordination}})
+		Store: store.Title(claims.Store, claims.Engine), Command: o.Command, Seed: o.Plan.Seed, HasSeed: true,
+		Revisions: claims.Revisions, Transactions: claims.Transactions,
+		AlwaysRevision: claims.AlwaysRevision, Guesses: claims.Coordination}})
 	if err != nil {
 		return nil, err
 	}

@@ -27,6 +27,8 @@ const probeKey = "lockstep-chaos-probe"
 
 // Store is the driver.Driver for an HTTP store.
 type Store struct {
+	Engine string // see driver.Claims
+
 	name    string
 	dialect Dialect
 	start   shell.Command
@@ -48,6 +50,7 @@ func New(name string, d Dialect, start shell.Command) *Store {
 func (s *Store) Claims() driver.Claims {
 	c := driver.Claims{
 		Store: s.name, Conditions: s.dialect.Conditions, Stale: s.dialect.Stale, ExactlyOnce: s.dialect.Sessions,
+		Engine: s.Engine,
 	}
 	if s.dialect.Revisions {
 		c.Revisions = history.Contract

@@ -14,7 +14,7 @@ type Etcd struct {
 // Claims returns the guarantees that Lockstep gives to etcd's clients.
 func (e Etcd) Claims() driver.Claims {
 	c := e.Clients.Claims()
-	c.Store, c.Orderly = e.Native.Claims().Store, true
+	c.Store, c.Engine, c.Orderly = e.Native.Claims().Store, e.Engine, true
 	c.Transactions, c.Coordination, c.EtcdAPI = true, true, true
 	c.AlwaysRevision = true
 	return c

@@ -22,6 +22,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -54,6 +55,8 @@ type Native struct {
 	// PeerTransport is the --peer-transport of all nodes, or MixedTransports. If it is empty, the
 	// binary's default applies.
 	PeerTransport string
+	// Engine names the Raft library of Binary. New assumes that of the calling program.
+	Engine string
 
 	admin http.Client
 }
@@ -68,7 +71,7 @@ var (
 // cluster's name, and flags are added to every node's command line.
 func New(binary, cluster string, flags []string) *Native {
 	return &Native{
-		Binary: binary, Cluster: cluster, Flags: flags,
+		Binary: binary, Cluster: cluster, Flags: flags, Engine: engine.Linked().Name,
 		admin: http.Client{Transport: &http.Transport{DisableKeepAlives: true}},
 	}
 }
@@ -76,7 +79,7 @@ func New(binary, cluster string, flags []string) *Native {
 // Claims returns the guarantees of docs/concepts.md.
 func (n *Native) Claims() driver.Claims {
 	return driver.Claims{Store: "lockstep", Revisions: history.Contract, AlwaysRevision: true,
-		Conditions: true, Stale: true,
+		Conditions: true, Stale: true, Engine: n.Engine,
 		ExactlyOnce: true, Orderly: true, Transactions: true, Coordination: true}
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/spf13/cobra"
 )
@@ -266,7 +267,12 @@ lose, accept these fields, which the simulator does not have:
 			if err := parsePlanFlags(c, &s); err != nil {
 				return err
 			}
-			text, err := faults.Encode(s.drawPlan())
+			s.Engine = engine.Linked()
+			p, err := s.drawPlan()
+			if err != nil {
+				return err
+			}
+			text, err := faults.Encode(p)
 			if err != nil {
 				return err
 			}

@@ -2,6 +2,7 @@ package chaos
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -17,6 +18,8 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver/shell"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/harness/store"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
@@ -38,6 +41,19 @@ const driverEtcd = "etcd"
 // their driver programs.
 const peersDir = "peers"
 
+// findEngine returns the engine of the nodes, or the zero value if they are not Lockstep's.
+func (s *settings) findEngine(ctx context.Context) engine.Engine {
+	if len(s.Targets) == 0 && (s.Driver == driverNative || s.Driver == driverEtcdAPI) {
+		return engine.Linked()
+	}
+	for i := 0; i < len(s.Targets) && s.Driver == driverNative; i++ {
+		if name := store.EngineOverHTTP(ctx, s.Targets[i]); name != "" {
+			return engine.Named(name)
+		}
+	}
+	return engine.Engine{}
+}
+
 // newDriver returns the driver that --driver selects: the adapter that starts the store under test
 // and sends it requests. The fault plan p supplies the seed and settings for Lockstep's nodes.
 func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
@@ -48,7 +64,9 @@ func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
 	case driverNative:
 		if len(s.Targets) > 0 {
 			// --target gives only the HTTP addresses, so gRPC cannot be used.
-			return kvhttp.New("lockstep", kvhttp.Lockstep, ""), nil
+			d := kvhttp.New("lockstep", kvhttp.Lockstep, "")
+			d.Engine = s.Engine.Name
+			return d, nil
 		}
 		return nodes, nil
 	case driverHTTP:
@@ -117,7 +135,9 @@ func (s *settings) nodeFlags(p *faults.Plan) []string {
 	if s.Open { // latency is measured with the default segments and snapshots
 		flags = []string{"--storage-disk-reserve", strconv.Itoa(diskReserve)}
 	}
-	flags = append(flags, native.AutoReplaceFlag)
+	if s.Engine.Has(engine.MemberChanges) {
+		flags = append(flags, native.AutoReplaceFlag)
+	}
 	if p.Node.LeaseReads {
 		flags = append(flags, "--raft-lease-reads")
 	}

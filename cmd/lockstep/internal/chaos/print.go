@@ -158,6 +158,7 @@ type summaryJSON struct {
 	Replay         string                     `json:"replay"`
 	Seed           uint64                     `json:"seed"`
 	Nodes          int                        `json:"nodes"`
+	Engine         string                     `json:"engine,omitempty"`
 	Seconds        float64                    `json:"seconds"`
 	Operations     int                        `json:"operations"`
 	Outcomes       map[string]int             `json:"outcomes"`
@@ -182,7 +183,7 @@ type summaryJSON struct {
 	coordination.Report
 }
 
-func newSummaryJSON(r *run.Result, dir string) summaryJSON {
+func (s *settings) newSummaryJSON(r *run.Result, dir string) summaryJSON {
 	c := r.Load.Total.Counts
 	etcd := ""
 	if r.EtcdCheck != nil {
@@ -200,9 +201,9 @@ func newSummaryJSON(r *run.Result, dir string) summaryJSON {
 		KeysRead: r.KeysRead, CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage,
 		Porcupine: string(r.Check.Porcupine), Confirmed: r.Check.Confirmed,
 		EtcdVerdict: etcd, LeaderChanges: r.LeaderChanges(), Slowdown: r.Slowdown(),
-		Replacements: r.Replacements(), Report: r.Coordination}
+		Replacements: r.Replacements(), Report: r.Coordination, Engine: s.Engine.Name}
 }
 
 func (s *settings) printJSON(r *run.Result, dir string) error {
-	return json.NewEncoder(s.Out).Encode(newSummaryJSON(r, dir))
+	return json.NewEncoder(s.Out).Encode(s.newSummaryJSON(r, dir))
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/run"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
@@ -39,6 +40,7 @@ func runChaos(ctx context.Context, s settings) error {
 	if err := s.Network.enterNamespace(); err != nil {
 		return err
 	}
+	s.Engine = s.findEngine(ctx)
 	p, err := s.loadPlan()
 	if err != nil {
 		return err
@@ -75,6 +77,7 @@ func (s *settings) runPlan(ctx context.Context, d driver.Driver, p *faults.Plan,
 	if err != nil {
 		return exit.Wrap(exit.Failure, "see "+dir, err)
 	}
+	r.Faults = slices.Concat(s.Omitted, r.Faults)
 	return s.reportResult(r, dir)
 }
 
@@ -84,7 +87,7 @@ func (s *settings) loadPlan() (*faults.Plan, error) {
 		if len(s.Targets) > 0 {
 			s.Nodes = len(s.Targets)
 		}
-		return s.drawPlan(), nil
+		return s.drawPlan()
 	}
 	var text []byte
 	var err error
@@ -105,14 +108,41 @@ func (s *settings) loadPlan() (*faults.Plan, error) {
 		// list is reported as not run.
 		p.Nodes = len(s.Targets)
 	}
-	return p, nil
+	return p, s.fitToEngine(p)
 }
 
-// drawPlan generates the fault plan of the seed.
-func (s *settings) drawPlan() *faults.Plan {
-	return faults.Draw(faults.Shape{
-		Seed: s.Seed, Nodes: s.Nodes, For: plan.Duration(s.For), Kinds: s.Faults, Clients: s.Clients,
+// drawPlan generates the fault plan of the seed, from the kinds that the engine supports.
+func (s *settings) drawPlan() (*faults.Plan, error) {
+	var kinds []plan.Kind
+	for _, k := range s.Faults {
+		if err := faults.CheckEngine(s.Engine.Name, k); err != nil {
+			f := faults.Fault{Fault: plan.Fault{Do: k}}
+			s.Omitted = append(s.Omitted, &faults.Injected{Fault: f, NotRun: err.Error()})
+		} else {
+			kinds = append(kinds, k)
+		}
+	}
+	if len(kinds) == 0 {
+		kinds = s.Faults // fitToEngine refuses them
+	}
+	p := faults.Draw(faults.Shape{
+		Seed: s.Seed, Nodes: s.Nodes, For: plan.Duration(s.For), Kinds: kinds, Clients: s.Clients,
 	})
+	return p, s.fitToEngine(p)
+}
+
+// fitToEngine turns off a plan's settings that the engine lacks. It refuses a plan whose number of
+// nodes, or all of whose faults, the engine does not support.
+func (s *settings) fitToEngine(p *faults.Plan) error {
+	p.Node.LeaseReads = p.Node.LeaseReads && s.Engine.Has(engine.LeaseReads)
+	if err := s.Engine.CheckSize(p.Nodes); err != nil && len(s.Targets) == 0 {
+		return exit.Wrap(exit.Usage, "", err)
+	}
+	check := func(f faults.Fault) error { return faults.CheckEngine(s.Engine.Name, f.Do) }
+	if len(p.Faults) == 0 || slices.ContainsFunc(p.Faults, func(f faults.Fault) bool { return check(f) == nil }) {
+		return nil
+	}
+	return exit.New(exit.Usage, "choose other faults", "none of these faults can run: %v", check(p.Faults[0]))
 }
 
 // writePlans writes the fault plan to plan.yaml, and the part of it that the simulator can run to

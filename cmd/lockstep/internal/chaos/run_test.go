@@ -22,7 +22,7 @@ func TestTheCodeSaysHowARunEnded(t *testing.T) {
 	} {
 		var s settings
 		r.Options = run.Options{RecoveryMax: 3 * time.Second, Plan: &faults.Plan{}}
-		require.Equal(t, want == exit.OK, newSummaryJSON(&r, "").Verdict == "passed")
+		require.Equal(t, want == exit.OK, s.newSummaryJSON(&r, "").Verdict == "passed")
 		require.Equal(t, want, exit.CodeOf(s.exitError(&r, "reports")))
 		require.Equal(t, map[exit.Code]string{
 			exit.OK: "passed", exit.Undecided: "not checked", exit.Failure: "failed",

@@ -7,7 +7,9 @@ import (
 	"io"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -32,6 +34,10 @@ type settings struct {
 	// client addresses of a cluster that is already running.
 	Driver, Start, Claims string
 	Targets               []string
+	// Engine is that of the nodes. The zero value, for other stores, lacks nothing.
+	Engine engine.Engine
+	// Omitted records the kinds that were removed from Faults because of the Engine.
+	Omitted []*faults.Injected
 	// Containers are the Docker containers of the Targets, in the same order.
 	Containers []string
 	// Clients is the number of concurrent clients, and Rate their total operations per second.

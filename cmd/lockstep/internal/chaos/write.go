@@ -15,7 +15,7 @@ import (
 
 // writeReports writes summary.json and the HTML reports to the run's directory.
 func (s *settings) writeReports(r *run.Result, dir string) error {
-	text, err := json.MarshalIndent(newSummaryJSON(r, dir), "", "  ")
+	text, err := json.MarshalIndent(s.newSummaryJSON(r, dir), "", "  ")
 	if err != nil {
 		return err
 	}
