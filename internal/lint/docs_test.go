@@ -255,8 +255,9 @@ func TestNamedFilesAndTestsExist(t *testing.T) {
 		if strings.HasSuffix(mention, ".go") {
 			pattern = strings.ReplaceAll(regexp.QuoteMeta("/"+strings.TrimLeft(mention, "/")), `\*`, `[^/\n]*`) + "\n"
 		}
-		// Kubernetes' files, and those of Go that sim/nodes patches, are not in this repository.
-		isForeign := strings.HasPrefix(mention, "pkg/") || strings.HasPrefix(place, "sim/nodes/internal/overlay/")
+		// The files of Kubernetes, of Go that sim/nodes patches, and of raft-core are elsewhere.
+		isForeign := strings.HasPrefix(mention, "pkg/") || strings.HasPrefix(place, "sim/nodes/internal/overlay/") ||
+			strings.HasPrefix(place, "cmd/lockstep/lockstep-raft-core/defects/")
 		if !isForeign && !regexp.MustCompile(pattern).MatchString(all) {
 			t.Errorf("%s names %s, which does not exist", place, mention)
 		}

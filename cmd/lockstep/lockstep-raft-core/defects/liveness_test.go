@@ -44,7 +44,8 @@ func TestStopHangs(t *testing.T) {
 	cycles := func() int { return len(cycle.FindAll(stacks[:runtime.Stack(stacks, true)], -1)) }
 	before := cycles()
 	n, client, disconnect := serve(t)
-	n.nextSave <- func() error { return errors.Join(errDisk, disconnect()) } // No client delays Stop.
+	// The client disconnects, so that it is not what Stop waits for.
+	n.nextSave <- func() error { return errors.Join(errDisk, disconnect()) }
 	_, err := client.SendAppendEntries(t.Context(), 0, parse(t, n.AppendEntries, appendAB))
 	require.Error(t, err)
 	require.Eventually(t, func() bool { return cycles() > before }, time.Minute, time.Millisecond)

@@ -17,7 +17,8 @@ import (
 func TestNoOpRace(t *testing.T) {
 	if os.Getenv("NO_OP_RACE_CHILD") != "" {
 		withLeader(func(t *testing.T, c []*node) {
-			c[2].isolated.Store(true) // Its reply would take the write lock, and so order the accesses.
+			// A second reply would take the write lock, and so order the accesses.
+			c[2].isolated.Store(true)
 			for range 10 {
 				c[0].Submit(nil)
 				for range 20 {
