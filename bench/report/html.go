@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"maps"
 	"math"
 	"slices"
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/load"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
@@ -143,6 +145,9 @@ func (r *Report) facts() []fact {
 		{"load average before", fmt.Sprintf("%.2f", m.Load)},
 		{"sync of 4 KiB", human.Span(m.Sync)},
 		{"built with", m.Go},
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.Engines)) {
+		all = append(all, fact{"engine of " + name, engine.Named(r.Engines[name]).String()})
 	}
 	for _, h := range r.Histories {
 		all = append(all, fact{"history of " + h.Store, h.String()})

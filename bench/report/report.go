@@ -40,6 +40,7 @@ type Report struct {
 	Cut string
 	// Problem says why the benchmark did not succeed, such as a missed bound. It may be empty.
 	Problem string
+	Engines map[string]string // by subject; only Lockstep has an engine
 }
 
 // History is the result of the linearizability check of one store's history.
@@ -105,12 +106,13 @@ var OutcomeNames = map[history.Outcome]string{
 
 // jsonReport is the top-level object of the JSON output.
 type jsonReport struct {
-	Command  string          `json:"command"`
-	Partial  string          `json:"partial,omitempty"` // see Report.Cut
-	Problem  string          `json:"problem,omitempty"`
-	Began    time.Time       `json:"began"`
-	Machine  machine.Machine `json:"machine"`
-	Workload string          `json:"workload"`
+	Command  string            `json:"command"`
+	Partial  string            `json:"partial,omitempty"` // see Report.Cut
+	Problem  string            `json:"problem,omitempty"`
+	Began    time.Time         `json:"began"`
+	Machine  machine.Machine   `json:"machine"`
+	Engines  map[string]string `json:"engines,omitempty"`
+	Workload string            `json:"workload"`
 	parameters
 	Model    string                `json:"model"`
 	Subjects []jsonSubject         `json:"subjects"`
@@ -201,7 +203,7 @@ func (r *Report) JSON(w io.Writer) error {
 	s := jsonReport{
 		Command: r.Command, Partial: r.Cut, Began: r.Began, Machine: r.Machine, Workload: r.Load(),
 		parameters: r.parameters(), Model: Arrival(r.Model), Checked: r.Histories, Table: map[string][]jsonCell{},
-		Problem: r.Problem,
+		Problem: r.Problem, Engines: r.Engines,
 	}
 	for _, entry := range r.Standings {
 		all := jsonSubject{Name: entry.Name}

@@ -3,12 +3,10 @@ package run
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/workload"
-	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
@@ -54,8 +52,6 @@ type Slowdown struct {
 	Others   ClientSlowdown `json:"other_nodes"`
 	Own      ClientSlowdown `json:"slow_nodes"`
 	AllNodes ClientSlowdown `json:"all_nodes"`
-	// Note says why the store can't meet the goal with a slow leader, if that is known.
-	Note string `json:"note,omitempty"`
 }
 
 // Slowdown returns nil unless the run had the open model and injected a fault after a healthy time.
@@ -67,11 +63,6 @@ func (r *Result) Slowdown() *Slowdown {
 	i := r.Faults[first]
 	from, to := r.FaultsAt+i.From, r.FaultsAt+i.To
 	s := &Slowdown{Fault: i.Text(), Nodes: i.Slots, After: min(adaptTime, (to-from)/2).Round(workload.Step)}
-	if d := r.Options.Driver; d != nil {
-		if err := engine.Named(d.Claims().Engine).Require(engine.LeaderTransfer); err != nil {
-			s.Note = "hand-over from a slow leader not run: " + err.Error()
-		}
-	}
 	// Operations that the fault's start catches in flight were not healthy.
 	healthy := slices.DeleteFunc(slices.Clone(r.Timings), func(t workload.Timing) bool { return t.At+t.Took >= from })
 	s.Healthy = percentiles(healthy, min(warmUp, from/2), from)
@@ -117,8 +108,7 @@ func (r *Result) OthersP99(slow []int) []time.Duration {
 
 // Title says what the Table shows.
 func (s *Slowdown) Title() string {
-	title := fmt.Sprintf("p99 before %s on nodes %v, and from %v after its start", s.Fault, s.Nodes, s.After)
-	return strings.TrimSuffix(title+"; "+s.Note, "; ")
+	return fmt.Sprintf("p99 before %s on nodes %v, and from %v after its start", s.Fault, s.Nodes, s.After)
 }
 
 // Table returns the figures as text, with the column names in the first row.

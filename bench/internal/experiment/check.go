@@ -13,6 +13,7 @@ import (
 
 	benchreport "github.com/lockstepdb/lockstep/bench/report"
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
+	harness "github.com/lockstepdb/lockstep/internal/harness/store"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -51,7 +52,8 @@ func (t *testbed) recordHistory(s *subject) (_ *linearizability.Recorder, err er
 	if h.file, err = os.Create(filepath.Join(dir, historyName)); err != nil {
 		return nil, err
 	}
-	origin := history.Origin{Store: s.Driver.Name, Command: t.command, Seed: t.model.Seed, HasSeed: true}
+	title := harness.Title(s.Driver.Name, t.report.Engines[s.Name])
+	origin := history.Origin{Store: title, Command: t.command, Seed: t.model.Seed, HasSeed: true}
 	if s.Driver.Revisions {
 		origin.Revisions = history.Contract
 	}

@@ -53,6 +53,7 @@ type results struct {
 	// Partial is the reason why the measurement was aborted, if it was.
 	Partial    string             `json:"partial,omitempty"`
 	Machine    machine.Machine    `json:"machine"`
+	Engines    map[string]string  `json:"engines,omitempty"`
 	Keys       int                `json:"keys"`
 	Timings    []timing           `json:"times,omitempty"`
 	Memory     []memorySample     `json:"memory,omitempty"`
@@ -95,6 +96,7 @@ func (e experiment[R]) run(ctx context.Context, t *testbed) error {
 func (e experiment[R]) report(t *testbed, rows []R, partial string, problem error) error {
 	r, file := e.toJSON(rows), filepath.Join(t.dir, jsonName)
 	r.Command, r.Partial, r.Machine, r.Keys = t.command, partial, t.report.Machine, t.workload.Keys
+	r.Engines = t.report.Engines
 	encode := func(w io.Writer) error { return json.NewEncoder(w).Encode(r) }
 	if err := rundir.WriteFile(file, encode); err != nil {
 		return err
@@ -111,7 +113,7 @@ func (e experiment[R]) report(t *testbed, rows []R, partial string, problem erro
 	if partial != "" {
 		fmt.Fprintf(t.out, "\nnote: these results are partial: %s\n", partial)
 	}
-	_, err := fmt.Fprintf(t.out, "\nsee %s\n", file)
+	_, err := fmt.Fprintf(t.out, "\n%ssee %s\n", t.formatEngines(), file)
 	return err
 }
 

@@ -68,6 +68,7 @@ func kubernetes(t *testbed) experiment[kubernetesResult] {
 		measure: func(ctx context.Context, s *subject, rows []kubernetesResult) ([]kubernetesResult, error) {
 			r := kubernetesResult{Store: s.Name}
 			err := t.startStore(ctx, s)
+			t.recordEngine(ctx, s)
 			if err == nil {
 				err = errors.Join(r.runTrials(ctx, t, s.store, o, *from, *precision), s.store.close())
 			}

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/driver"
 	"github.com/lockstepdb/lockstep/bench/report"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
@@ -187,9 +188,17 @@ func (t *testbed) printProblem(err error) {
 	}
 }
 
-// printFooter prints the verdicts of the linearizability checks, warnings about the reliability of
-// the figures, and the path of the HTML report.
+func (t *testbed) formatEngines() (lines string) {
+	for _, name := range slices.Sorted(maps.Keys(t.report.Engines)) {
+		lines += fmt.Sprintf("engine of %s: %v\n", name, engine.Named(t.report.Engines[name]))
+	}
+	return lines
+}
+
+// printFooter prints the engines, the verdicts of the linearizability checks, warnings about the
+// reliability of the figures, and the path of the HTML report.
 func (t *testbed) printFooter() {
+	fmt.Fprint(t.out, t.formatEngines())
 	if t.check && t.report.Cut != "" {
 		fmt.Fprintf(t.out, "histories: not checked, because the measurement was cut short; "+
 			"`lockstep check %s` checks them\n", quote.Word(t.dir))

@@ -74,6 +74,22 @@ func TestLostKeysFailAndStaleReadsPass(t *testing.T) {
 	}
 }
 
+func TestReportsNameTheEngineOfLockstepOnly(t *testing.T) {
+	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Lockstep-Revision", "1")
+		w.Header().Set("ETag", `"1"`)
+		_, _ = io.WriteString(w, `{"cluster":"c","engine":"raft-core"}`)
+	}))
+	defer node.Close()
+	at := "@" + node.Listener.Addr().String()
+	out, page, _ := runBench(t, "compare", "a=lockstep-http"+at+" b=lockstep-http"+at+" kv-http"+at)
+	require.Contains(t, out, "\nengine of b: raft-core (experimental)\n")
+	require.Contains(t, page, "<dt>engine of b</dt><dd>raft-core (experimental)</dd>")
+	require.NotContains(t, out, "engine of kv-http")
+	out, _, _ = runBench(t, "run", "lockstep-http"+at+" --json")
+	require.Contains(t, out, `"engines":{"lockstep-http":"raft-core"}`)
+}
+
 func TestAnEmptyStoreDoesNotWin(t *testing.T) {
 	out, _, code := runBench(t, "compare", serveStore(t, preloadedKeys)+" empty="+serveStore(t, 0)+" --workload mixed")
 	require.Equal(t, exit.Threshold, code, out)

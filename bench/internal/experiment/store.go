@@ -21,6 +21,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver/program"
 	"github.com/lockstepdb/lockstep/chaos/driver/shell"
 	"github.com/lockstepdb/lockstep/cluster/host"
+	harness "github.com/lockstepdb/lockstep/internal/harness/store"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
 )
 
@@ -85,6 +86,24 @@ func (t *testbed) startStore(ctx context.Context, s *subject) (err error) {
 		st.addresses = append(st.addresses, benchdriver.Address{HTTP: a.HTTP, GRPC: a.GRPC})
 	}
 	return nil
+}
+
+// recordEngine asks the nodes of s for their engine, since they may run another binary. It records
+// nothing for other stores, or if only etcd's API is known, which does not report an engine.
+func (t *testbed) recordEngine(ctx context.Context, s *subject) {
+	if s.Driver.Server != benchdriver.Lockstep && s.store.server != benchdriver.LockstepEtcd {
+		return
+	}
+	ask := harness.EngineOverHTTP
+	if s.isExternal() && s.Driver.Name != "lockstep-http" {
+		ask = harness.EngineOverGRPC // such a store has one address in both fields
+	}
+	for _, a := range s.store.addresses {
+		if name := ask(ctx, a.HTTP); name != "" {
+			t.report.Engines[s.Name] = name
+			return
+		}
+	}
 }
 
 // etcdCommand is the shell command that runs an etcd node, with etcd's default timing and disk

@@ -57,6 +57,7 @@ func (t *testbed) use(ctx context.Context, work func(context.Context, *testbed) 
 	finish := rundir.Track(t.parentDir)
 	defer func() { finish(filepath.Join(t.dir, pageName), err) }()
 	r := &t.report
+	r.Engines = map[string]string{}
 	r.Command, r.Began, r.Model, r.Connections, r.Nodes = t.command, time.Now(), t.model, t.connections, t.nodes
 	if i := slices.IndexFunc(t.subjects, (*subject).isExternal); i >= 0 {
 		r.Nodes = len(t.subjects[i].addresses())
@@ -88,6 +89,7 @@ func (t *testbed) connect(ctx context.Context, s *subject) (err error) {
 	if s.store = first.store; first == s {
 		err = t.startStore(ctx, s)
 	}
+	t.recordEngine(ctx, s)
 	o := bench.Options{Name: s.Name, Driver: s.Driver, Store: s.store, Connections: t.connections, Timeout: t.timeout,
 		Workload: t.workload, Beside: t.clients, Nap: load.Nap}
 	if err == nil && t.check && s.Driver.Server.Stores() {

@@ -4,6 +4,7 @@ package bench
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"text/tabwriter"
@@ -71,7 +72,7 @@ func newMeasurementCommand(c cobra.Command) *cobra.Command {
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
 		defer stop()
-		return run(ctx, cli.ProgramName()+" bench "+c.Name(), c.OutOrStdout(), c.ErrOrStderr())
+		return run(ctx, os.Args[0]+" bench "+c.Name(), c.OutOrStdout(), c.ErrOrStderr())
 	}
 	return &c
 }

@@ -166,7 +166,7 @@ func faultGroupNames() string {
 func completeSettings(c *cobra.Command, s *settings) error {
 	changed := c.Flags().Changed
 	s.In, s.Out, s.Errs = c.InOrStdin(), c.OutOrStdout(), c.ErrOrStderr()
-	s.Command, s.JSON = cli.ProgramName()+" chaos", cli.WantsJSON(c)
+	s.Command, s.JSON = os.Args[0]+" chaos", cli.WantsJSON(c)
 	binary, err := os.Executable()
 	if err != nil {
 		return err
@@ -267,7 +267,7 @@ lose, accept these fields, which the simulator does not have:
 			if err := parsePlanFlags(c, &s); err != nil {
 				return err
 			}
-			s.Engine = engine.Linked()
+			s.Engine = engine.Linked().Name
 			p, err := s.drawPlan()
 			if err != nil {
 				return err

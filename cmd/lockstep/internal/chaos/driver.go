@@ -41,17 +41,15 @@ const driverEtcd = "etcd"
 // their driver programs.
 const peersDir = "peers"
 
-// findEngine returns the engine of the nodes, or the zero value if they are not Lockstep's.
-func (s *settings) findEngine(ctx context.Context) engine.Engine {
-	if len(s.Targets) == 0 && (s.Driver == driverNative || s.Driver == driverEtcdAPI) {
-		return engine.Linked()
+// findEngine returns the name of the nodes' engine, or "" if they are not Lockstep's.
+func (s *settings) findEngine(ctx context.Context) string {
+	switch {
+	case s.Driver != driverNative && s.Driver != driverEtcdAPI:
+		return ""
+	case len(s.Targets) > 0:
+		return store.EngineOverHTTP(ctx, s.Targets[0])
 	}
-	for i := 0; i < len(s.Targets) && s.Driver == driverNative; i++ {
-		if name := store.EngineOverHTTP(ctx, s.Targets[i]); name != "" {
-			return engine.Named(name)
-		}
-	}
-	return engine.Engine{}
+	return engine.Linked().Name
 }
 
 // newDriver returns the driver that --driver selects: the adapter that starts the store under test
@@ -65,7 +63,7 @@ func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
 		if len(s.Targets) > 0 {
 			// --target gives only the HTTP addresses, so gRPC cannot be used.
 			d := kvhttp.New("lockstep", kvhttp.Lockstep, "")
-			d.Engine = s.Engine.Name
+			d.Engine = s.Engine
 			return d, nil
 		}
 		return nodes, nil
@@ -135,7 +133,7 @@ func (s *settings) nodeFlags(p *faults.Plan) []string {
 	if s.Open { // latency is measured with the default segments and snapshots
 		flags = []string{"--storage-disk-reserve", strconv.Itoa(diskReserve)}
 	}
-	if s.Engine.Has(engine.MemberChanges) {
+	if engine.Named(s.Engine).Has(engine.MemberChanges) {
 		flags = append(flags, native.AutoReplaceFlag)
 	}
 	if p.Node.LeaseReads {

@@ -16,7 +16,7 @@ import (
 )
 
 func settingsFor(name string) settings {
-	return settings{Engine: engine.Named(name), Nodes: 3, For: time.Hour, Clients: 4, Faults: faults.Kinds()}
+	return settings{Engine: name, Nodes: 3, For: time.Hour, Clients: 4, Faults: faults.Kinds()}
 }
 
 func TestADrawnPlanFitsTheEngine(t *testing.T) {
@@ -30,7 +30,7 @@ func TestADrawnPlanFitsTheEngine(t *testing.T) {
 		require.Empty(t, s.Omitted)
 		require.Contains(t, s.nodeFlags(p), native.AutoReplaceFlag)
 
-		s.Engine = engine.Named(engine.RaftCore)
+		s.Engine = engine.RaftCore
 		p, err = s.loadPlan()
 		require.NoError(t, err)
 		require.NotRegexp(t, "auto-replace|lease-reads", s.nodeFlags(p))

@@ -201,7 +201,7 @@ func (s *settings) newSummaryJSON(r *run.Result, dir string) summaryJSON {
 		KeysRead: r.KeysRead, CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage,
 		Porcupine: string(r.Check.Porcupine), Confirmed: r.Check.Confirmed,
 		EtcdVerdict: etcd, LeaderChanges: r.LeaderChanges(), Slowdown: r.Slowdown(),
-		Replacements: r.Replacements(), Report: r.Coordination, Engine: s.Engine.Name}
+		Replacements: r.Replacements(), Report: r.Coordination, Engine: s.Engine}
 }
 
 func (s *settings) printJSON(r *run.Result, dir string) error {

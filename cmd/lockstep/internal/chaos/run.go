@@ -1,6 +1,7 @@
 package chaos
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"io"
@@ -115,7 +116,7 @@ func (s *settings) loadPlan() (*faults.Plan, error) {
 func (s *settings) drawPlan() (*faults.Plan, error) {
 	var kinds []plan.Kind
 	for _, k := range s.Faults {
-		if err := faults.CheckEngine(s.Engine.Name, k); err != nil {
+		if err := faults.CheckEngine(s.Engine, k); err != nil {
 			f := faults.Fault{Fault: plan.Fault{Do: k}}
 			s.Omitted = append(s.Omitted, &faults.Injected{Fault: f, NotRun: err.Error()})
 		} else {
@@ -134,11 +135,11 @@ func (s *settings) drawPlan() (*faults.Plan, error) {
 // fitToEngine turns off a plan's settings that the engine lacks. It refuses a plan whose number of
 // nodes, or all of whose faults, the engine does not support.
 func (s *settings) fitToEngine(p *faults.Plan) error {
-	p.Node.LeaseReads = p.Node.LeaseReads && s.Engine.Has(engine.LeaseReads)
-	if err := s.Engine.CheckSize(p.Nodes); err != nil && len(s.Targets) == 0 {
+	p.Node.LeaseReads = p.Node.LeaseReads && engine.Named(s.Engine).Has(engine.LeaseReads)
+	if err := engine.Named(s.Engine).CheckSize(p.Nodes); err != nil && len(s.Targets) == 0 {
 		return exit.Wrap(exit.Usage, "", err)
 	}
-	check := func(f faults.Fault) error { return faults.CheckEngine(s.Engine.Name, f.Do) }
+	check := func(f faults.Fault) error { return faults.CheckEngine(s.Engine, f.Do) }
 	if len(p.Faults) == 0 || slices.ContainsFunc(p.Faults, func(f faults.Fault) bool { return check(f) == nil }) {
 		return nil
 	}
@@ -152,6 +153,7 @@ func (s *settings) writePlans(p *faults.Plan, dir string) error {
 	if err != nil {
 		return err
 	}
+	text = bytes.Replace(text, []byte("lockstep chaos"), []byte(s.Command), 1) // in the first line
 	if err := os.WriteFile(filepath.Join(dir, "plan.yaml"), text, 0o644); err != nil {
 		return err
 	}

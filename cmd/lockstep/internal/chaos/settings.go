@@ -9,7 +9,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/cluster/host"
-	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -34,8 +33,7 @@ type settings struct {
 	// client addresses of a cluster that is already running.
 	Driver, Start, Claims string
 	Targets               []string
-	// Engine is that of the nodes. The zero value, for other stores, lacks nothing.
-	Engine engine.Engine
+	Engine                string // of the nodes; empty for other stores
 	// Omitted records the kinds that were removed from Faults because of the Engine.
 	Omitted []*faults.Injected
 	// Containers are the Docker containers of the Targets, in the same order.
