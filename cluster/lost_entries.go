@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
 	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
@@ -32,9 +33,9 @@ func (e *LostEntriesError) Error() string {
 		proof = fmt.Sprintf("is outdated by the records of node %d (%s)", NodeNumber(e.witness), e.lost)
 	}
 	return fmt.Sprintf("cluster: node %d %s: its disk lost data that was synced, or the directory is an earlier "+
-		"copy. Keep every data directory. If the other nodes have a leader and report no diverged logs, run "+
-		"`lockstep member replace %[1]d`; see "+manual.URL+"recovery.md#a-contradiction",
-		NodeNumber(e.Node), proof)
+		"copy. Keep every data directory. If the other nodes have a leader and report no diverged logs, "+
+		"%s; see "+manual.URL+"recovery.md#a-contradiction",
+		NodeNumber(e.Node), proof, engine.Linked().LostNodeAdvice(NodeNumber(e.Node)))
 }
 
 // onCommitBeyondLog handles a heartbeat whose commit index is beyond the end of the log. A leader's

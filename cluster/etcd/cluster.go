@@ -11,6 +11,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/engine"
 )
 
 // clusterService implements etcd's Cluster service.
@@ -54,10 +55,21 @@ func (s *service) headerWithoutRevision() *pb.ResponseHeader {
 	return h
 }
 
+// requireFeature returns the error of a call that needs a feature which the engine lacks, or nil.
+func requireFeature(f engine.Feature) error {
+	if err := engine.Linked().CheckCall(f); err != nil {
+		return status.Errorf(codes.FailedPrecondition, "etcdserver: %v", err)
+	}
+	return nil
+}
+
 // MemberAdd adds a node that is already running and waiting to join. etcd's order, first add and
 // then start, cannot work here: a member is identified by its data directory, which must exist
 // before it is added.
 func (s clusterService) MemberAdd(ctx context.Context, q *pb.MemberAddRequest) (*pb.MemberAddResponse, error) {
+	if err := requireFeature(engine.MemberChanges); err != nil {
+		return nil, err
+	}
 	if len(q.PeerURLs) != 1 {
 		return nil, rpctypes.ErrGRPCMemberBadURLs
 	}
@@ -117,6 +129,9 @@ func (s clusterService) MemberPromote(ctx context.Context,
 // changeMember removes or promotes a member, with etcd's errors if the membership does not allow
 // it.
 func (s clusterService) changeMember(ctx context.Context, kind cluster.ChangeKind, id uint64) error {
+	if err := requireFeature(engine.MemberChanges); err != nil {
+		return err
+	}
 	// The member may have been added through another node a moment ago.
 	if err := s.node.Linearize(ctx); err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -144,6 +145,9 @@ func (s *service) hash(ctx context.Context, revision uint64) (uint32, error) {
 
 // MoveLeader transfers leadership to another voter. As in etcd, only the leader accepts the call.
 func (s maintenanceService) MoveLeader(ctx context.Context, q *pb.MoveLeaderRequest) (*pb.MoveLeaderResponse, error) {
+	if err := requireFeature(engine.LeaderTransfer); err != nil {
+		return nil, err
+	}
 	own := s.node.Status()
 	if own.Role.Leader != own.ID {
 		return nil, rpctypes.ErrGRPCNotLeader

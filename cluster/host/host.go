@@ -23,6 +23,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cluster/tracing"
 	"github.com/lockstepdb/lockstep/cluster/transport"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/boottime"
 	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 	"github.com/lockstepdb/lockstep/internal/peering"
@@ -405,6 +406,9 @@ func (h *Host) startNode(forming context.Context) error {
 	for _, warning := range config.SecurityWarnings(&h.config) {
 		h.log.Warn(warning)
 	}
+	if e := engine.Linked(); e.Experimental {
+		h.log.Warn("the engine is experimental: don't use it in production", "engine", e.Name)
+	}
 	h.log.Info("open files are limited", "limit", h.descriptors.limit, "http-connections-max", h.descriptors.clients,
 		"grpc-connections-max", h.descriptors.clients, "peer-connections-max", h.descriptors.peers,
 		"admin-connections-max", h.descriptors.admin)
@@ -501,7 +505,7 @@ func (h *Host) logHandover(r cluster.Reply) {
 	case r.Outcome == cluster.Done:
 		h.log.Info("leadership transferred", "leader", cluster.NodeNumber(r.Leader))
 	case r.Reason == cluster.ReasonNotLeader, r.Reason == cluster.ReasonNoLeader, r.Reason == cluster.ReasonMembership:
-		// This node was not the leader, or there is no other voter.
+		// This node was not the leader, there is no other voter, or the engine has no transfer.
 	case r.Outcome == cluster.Unknown:
 		h.log.Warn("leadership was offered to another node, but no new leader is known")
 	default:

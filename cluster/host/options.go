@@ -95,7 +95,8 @@ func memoryBudget(c *Config, disk int64) uint64 {
 // settings, permanently.
 func fixedSettings(c *Config) string {
 	o := machineOptions(c).WithDefaults()
-	return fmt.Sprintf(fixedSettingsFormat, o.KeyBytesMax, o.ValueBytesMax, o.SessionsMax, o.SessionWindow)
+	text := fmt.Sprintf(fixedSettingsFormat, o.KeyBytesMax, o.ValueBytesMax, o.SessionsMax, o.SessionWindow)
+	return engine.Linked().MarkSettings(text)
 }
 
 const fixedSettingsFormat = "kv.key-bytes-max=%d kv.value-bytes-max=%d kv.sessions-max=%d kv.session-window=%d"

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
@@ -141,15 +142,19 @@ type damageError struct {
 }
 
 func (e *damageError) Error() string {
+	advice := engine.Linked().LostNodeAdvice(e.node)
 	if storage.IsLostEntries(e.cause) {
 		return fmt.Sprintf("%v. The node has recorded that this directory is outdated. Keep every data directory. If "+
-			"the other nodes have a leader and report no diverged logs, run `lockstep member replace %d`; see "+
+			"the other nodes have a leader and report no diverged logs, %s; see "+
 			manual.URL+"recovery.md#a-contradiction; `lockstep backup FILE --data-dir %s` saves what is here",
-			e.cause, e.node, e.dir)
+			e.cause, advice, e.dir)
 	}
-	return fmt.Sprintf("%v. Nothing was changed. Acknowledged writes may be missing here, so replace this node: "+
-		"run `lockstep member replace %d`. If the cluster has no other node, restore a backup; "+
-		"`lockstep backup FILE --data-dir %s` makes one from what is intact here", e.cause, e.node, e.dir)
+	if engine.Linked().Has(engine.MemberChanges) {
+		advice = "replace this node: " + advice
+	}
+	return fmt.Sprintf("%v. Nothing was changed. Acknowledged writes may be missing here, so %s. "+
+		"If the cluster has no other node, restore a backup; "+
+		"`lockstep backup FILE --data-dir %s` makes one from what is intact here", e.cause, advice, e.dir)
 }
 
 func (e *damageError) Unwrap() error { return e.cause }

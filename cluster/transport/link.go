@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
@@ -232,7 +233,7 @@ func (l *link) logEnd(connected bool, err error) {
 	// texts of other errors contain port numbers, which differ each time.
 	why := ""
 	switch {
-	case errors.As(err, &refusal) && refusal.Code == RefusedApplicant:
+	case errors.As(err, &refusal) && refusal.Code == RefusedApplicant && engine.Linked().Has(engine.MemberChanges):
 		kind, level = "peer waits to be replaced", slog.LevelWarn
 	case refusal != nil && refusal.Code == RefusedTarget &&
 		(l.peer.isOtherID(refusal.By) || l.peer.isOtherID(refusal.Node)):

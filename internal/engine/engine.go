@@ -27,6 +27,8 @@ const (
 	MemberChanges  Feature = "changes of members" // including the replacement of a lost node
 	LeaderTransfer Feature = "transfer of leadership"
 	LeaseReads     Feature = "lease reads"
+	// CoreSimulation needs a library without timers and goroutines of its own.
+	CoreSimulation Feature = "support for the core simulator"
 )
 
 // Engine describes an engine. Tools also need that for nodes that run another binary.
@@ -36,6 +38,8 @@ type Engine struct {
 	Lacks        []Feature
 	// Sizes lists the numbers of nodes that a cluster may have; nil: any.
 	Sizes []int
+	// ElectionNanosMin is the shortest election timeout.
+	ElectionNanosMin int64
 	// AppendsInflightMax is the setting of that name in cluster.Config.
 	AppendsInflightMax int
 }
@@ -47,10 +51,12 @@ func Named(name string) Engine {
 		return Engine{Name: EtcdRaft}
 	case RaftCore:
 		return Engine{
-			Name: name, Experimental: true, Lacks: []Feature{MemberChanges, LeaderTransfer, LeaseReads},
+			Name: name, Experimental: true,
+			Lacks: []Feature{MemberChanges, LeaderTransfer, LeaseReads, CoreSimulation},
 			Sizes: []int{3, 5},
 			// The library replicates once in 10 ms, and each batch that has to wait misses a round.
 			AppendsInflightMax: 64,
+			ElectionNanosMin:   50_000_000, // five rounds
 		}
 	}
 	return Engine{Name: name}

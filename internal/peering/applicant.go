@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
 )
@@ -324,6 +325,10 @@ func nodeList(numbers []string) string {
 // refuseApplicant returns the refusal that ends a handshake with an applicant. It is not sent: both
 // sides send their Hello.
 func refuseApplicant(applicant, by uint64) *Refusal {
-	return &Refusal{Code: RefusedApplicant, Node: applicant, By: by,
-		Text: "it has no usable directory, and waits to be replaced"}
+	text := "it has no usable directory, and waits to be replaced"
+	if e := engine.Linked(); !e.Has(engine.MemberChanges) {
+		// Such a node only reports its failure to its peers, and then exits.
+		text = "it has no usable directory: " + e.LostNodeAdvice(cluster.NodeNumber(applicant))
+	}
+	return &Refusal{Code: RefusedApplicant, Node: applicant, By: by, Text: text}
 }

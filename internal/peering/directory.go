@@ -8,6 +8,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/engine"
 )
 
 // PrepareDirectory creates the data directory dir with the identity want if there is none, and
@@ -92,10 +93,14 @@ func (e *DirectoryError) Error() string {
 }
 
 // SettingsError reports that a data directory was created with other values of the settings that
-// affect the results of commands.
+// affect the results of commands, or with another engine.
 type SettingsError struct{ Dir, Made, Configured string }
 
 func (e *SettingsError) Error() string {
+	if made, own := engine.NameInSettings(e.Made), engine.NameInSettings(e.Configured); made != own {
+		return fmt.Sprintf("directory %s was made with the engine %s, but this binary has the engine %s: "+
+			"run the binary that made it; %s", e.Dir, made, own, engine.SwitchAdvice)
+	}
 	return fmt.Sprintf(
 		"directory %s was made with %q, but the configuration has %q: these settings are fixed when a cluster is made, "+
 			"since replaying the log must give the same state; restore the original values", e.Dir,

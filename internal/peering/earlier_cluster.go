@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/engine"
 )
 
 // Founding nodes that have all lost their directories can't distinguish that from a first start, so
@@ -97,6 +98,7 @@ func (i *Identity) Contradictions() []cluster.Contradiction {
 // earlierClusterError is the error of a founding node whose origin says that it has stopped.
 func earlierClusterError(node uint64, o storage.Origin) error {
 	r := &Refusal{Code: RefusedInstance, Node: node, By: o.EarlierMember, Text: "it came back with another instance"}
-	return fmt.Errorf("%w, and %w. If the earlier one is right and has a leader, run `lockstep member replace %d`",
-		r, cluster.Contradiction{Kind: cluster.EarlierCluster, Peer: o.EarlierMember}, node)
+	return fmt.Errorf("%w, and %w. If the earlier one is right and has a leader, %s",
+		r, cluster.Contradiction{Kind: cluster.EarlierCluster, Peer: o.EarlierMember},
+		engine.Linked().LostNodeAdvice(node))
 }

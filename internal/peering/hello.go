@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 	"github.com/lockstepdb/lockstep/kv"
@@ -294,6 +295,9 @@ func checkHello(own, theirs *Hello) *Refusal {
 			cluster.NodeNumber(theirs.Target), number)
 	case cluster.NodeNumber(theirs.Node) == number:
 		return refuse(RefusedTarget, "it has this node's own id %d: give each node an id of its own", number)
+	case engine.NameInSettings(theirs.Settings) != engine.NameInSettings(own.Settings):
+		return refuse(RefusedSettings, "it has the engine %q and node %d has %q: run the same binary on all nodes; %s",
+			engine.NameInSettings(theirs.Settings), number, engine.NameInSettings(own.Settings), engine.SwitchAdvice)
 	case theirs.Settings != own.Settings:
 		return refuse(RefusedSettings, "its settings are %q and those of node %d are %q: "+
 			"these settings change how commands are applied; they must be identical on all nodes",

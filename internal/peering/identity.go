@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/engine"
 )
 
 // Config is the part of a node's configuration that concerns its handshakes.
@@ -259,6 +260,9 @@ func (i *Identity) verifyMember(h *Hello) error {
 	}
 	if len(i.membership.Members) == 0 && i.configured(h.Node).ID != 0 {
 		return nil
+	}
+	if err := engine.Linked().Require(engine.MemberChanges); err != nil {
+		return i.refuse(h, RefusedUnknown, "it is not a member, and %v: check its id and its peers", err)
 	}
 	return i.refuse(h, RefusedUnknown, "it is not a member as far as node %d knows: add it first, with "+
 		"`lockstep member add %d`", i.number(), cluster.NodeNumber(h.Node))

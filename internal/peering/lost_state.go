@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -84,6 +85,7 @@ func (e *LostDirectoryError) Error() string {
 
 func lostDirectoryAdvice(number uint64) string {
 	return fmt.Sprintf("if that is a mistake, start it with the right one; "+
-		"if the directory is lost, run `lockstep member replace %d` (or, "+
-		"when the cluster has never served, clear the directories of all founding nodes)", number)
+		"if the directory is lost, %s (or, "+
+		"when the cluster has never served, clear the directories of all founding nodes)",
+		engine.Linked().LostNodeAdvice(number))
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
@@ -128,6 +129,7 @@ func (r *Reading) facts() []fact {
 		{"watches on this node", human.Thousands(r.Watches)},
 		{"uptime", formatAge(r.Now.Sub(r.Began))},
 		{"version", r.Version},
+		{"engine", engine.Linked().String()},
 	}
 }
 

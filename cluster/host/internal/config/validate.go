@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/transport"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -29,7 +30,7 @@ func (e *ConfigError) Error() string {
 func (c *Config) Validate() error {
 	for _, check := range []func() error{
 		c.validateIdentity, c.validateTLS, c.validateAddresses, c.validatePeers, c.validateLog, c.validateNumbers,
-		c.validateServer, c.validateTracing,
+		c.validateServer, c.validateTracing, c.validateEngine,
 	} {
 		if err := check(); err != nil {
 			return err
@@ -199,6 +200,31 @@ func (c *Config) validateServer() error {
 		if name != "*" && strings.ContainsAny(name, "*/ ") {
 			return &ConfigError{"server.allowed-hosts", name, "write complete names like db.example.org, or *"}
 		}
+	}
+	return nil
+}
+
+// validateEngine refuses the settings that this binary's engine can't run with.
+func (c *Config) validateEngine() error {
+	e := engine.Linked()
+	for _, s := range []struct {
+		field string
+		on    bool
+		needs engine.Feature
+	}{
+		{"join", c.Join, engine.MemberChanges}, {"auto-replace", c.AutoReplace, engine.MemberChanges},
+		{"raft.lease-reads", c.Raft.LeaseReads, engine.LeaseReads},
+	} {
+		if err := e.Require(s.needs); s.on && err != nil {
+			return &ConfigError{s.field, true, err.Error() + ": turn this setting off"}
+		}
+	}
+	if err := e.CheckSize(max(1, len(c.Peers))); err != nil {
+		return &ConfigError{"peers", len(c.Peers), err.Error() + ": list that many, including this node"}
+	}
+	if least := Duration(e.ElectionNanosMin); c.Raft.Tick*Duration(c.Raft.ElectionTicks) < least {
+		return &ConfigError{"raft.tick", c.Raft.Tick, fmt.Sprintf(
+			"the engine %s needs an election timeout of at least %v: raise this or raft.election-ticks", e.Name, least)}
 	}
 	return nil
 }

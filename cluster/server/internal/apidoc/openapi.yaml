@@ -1381,6 +1381,7 @@ components:
         leader: { type: integer, format: int64, description: "The leader's node id, or 0 if the node knows none." }
         version: { type: string }
         data_version: { type: integer, format: int64, description: "The format version of this node's data." }
+        engine: { type: string, description: "The node's Raft library: etcd-raft or raft-core." }
         slow_nodes:
           description: The nodes that this node considers slow. Absent if there are none.
           type: array

@@ -105,6 +105,9 @@ func (c clusterService) Members(context.Context, *kvpb.MembersRequest) (*kvpb.Me
 
 func (c clusterService) TransferLeader(ctx context.Context,
 	q *kvpb.TransferLeaderRequest) (*kvpb.TransferLeaderResponse, error) {
+	if err := engine.Linked().CheckCall(engine.LeaderTransfer); err != nil {
+		return nil, c.s.fail(ctx, service.FailMembership.WithDetail(err.Error()))
+	}
 	ctx, cancel := context.WithTimeout(ctx, c.s.RequestTimeout)
 	defer cancel()
 	if err := c.s.Backend.Transfer(ctx, q.Node); err != nil {
@@ -120,6 +123,9 @@ func (c clusterService) TransferLeader(ctx context.Context,
 
 func (c clusterService) ChangeMember(ctx context.Context,
 	q *kvpb.ChangeMemberRequest) (*kvpb.ChangeMemberResponse, error) {
+	if err := engine.Linked().CheckCall(engine.MemberChanges); err != nil {
+		return nil, c.s.fail(ctx, service.FailMembership.WithDetail(err.Error()))
+	}
 	change, detail := parseMemberChange(q)
 	if detail != "" {
 		return nil, c.s.fail(ctx, service.Invalid(detail))

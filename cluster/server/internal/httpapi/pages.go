@@ -8,6 +8,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/apidoc"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/keybrowser"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/engine"
 )
 
 // pages has the handlers of probes, documentation and the key browser, which need no
@@ -72,6 +73,7 @@ type healthDocument struct {
 	Version string `json:"version"`
 	// DataVersion is the format version of this node's data.
 	DataVersion uint64 `json:"data_version"`
+	Engine      string `json:"engine"`
 	troubleDocument
 }
 
@@ -80,7 +82,7 @@ func (x *exchange) serveHealthz() {
 	reason := x.s.UnreadyReason()
 	body := mustMarshal(healthDocument{reason == "", reason, x.s.Cluster, st.ID,
 		st.Role.State.String(), st.Role.Term, st.Role.Leader, x.s.Version, x.s.Backend.Machine().Version(),
-		x.s.describeTrouble(&st)})
+		engine.Linked().Name, x.s.describeTrouble(&st)})
 	body = append(body, '\n')
 	if reason != "" {
 		x.writeNotReady(jsonType, body)

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -154,7 +155,7 @@ func (t *memberTask) unfinished(expired bool, wait time.Duration) error {
 		what, t.node, cmp.Or(t.state, "outcome unknown"))
 }
 
-// connect gets the first view, within --timeout.
+// connect gets the first view, within --timeout, and verifies that the members can change.
 func (t *memberTask) connect(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, t.timeout)
 	defer cancel()
@@ -164,7 +165,10 @@ func (t *memberTask) connect(ctx context.Context) error {
 			// Only now are the addresses of the other members known. If this round fails, the view
 			// of the first remains.
 			_ = t.poll(ctx)
-			return nil
+			// The task may wait for a node before its first change, so ask for the engine now. If
+			// that fails, the node still refuses the change.
+			s, _ := t.client.Status(ctx, client.Node(t.view.address))
+			return exit.Wrap(exit.Failure, "", engine.Named(s.GetEngine()).CheckCall(engine.MemberChanges))
 		}
 		if isFinal(err) || !sleep(ctx, pollInterval) {
 			return err

@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/spf13/cobra"
@@ -45,6 +46,7 @@ type nodeStatus struct {
 	// highest commit index of all nodes that responded.
 	Lag     uint64 `json:"lag_entries"`
 	Version string `json:"version,omitempty"`
+	Engine  string `json:"engine,omitempty"`
 	// DataVersion is the format version of the replicated data. It is 0 if the node runs an older
 	// release, which reports neither DataVersion nor the fields on the MVCC history below.
 	DataVersion     uint64 `json:"data_version,omitempty"`
@@ -180,7 +182,7 @@ func (n *nodeStatus) fillFrom(s *kvpb.StatusResponse) {
 	n.Term, n.Leader = s.GetTerm(), s.GetLeader()
 	n.Commit, n.Applied, n.Revision = s.GetCommitIndex(), s.GetAppliedIndex(), s.GetRevision()
 	n.Keys, n.Bytes, n.BytesMax, n.Sessions = s.GetKeys(), s.GetDataBytes(), s.GetDataBytesMax(), s.GetSessions()
-	n.Version, n.Warnings = s.GetVersion(), s.GetWarnings()
+	n.Version, n.Engine, n.Warnings = s.GetVersion(), engine.Named(s.GetEngine()).Name, s.GetWarnings()
 	n.Waiting, n.slow, n.Contradictions = s.GetWaiting(), s.GetSlowNodes(), s.GetContradictions()
 	n.DataVersion, n.HistoryAdvice = s.GetDataVersion(), s.GetHistoryAdvice()
 	n.HistoryBytes, n.HistoryBytesMax = s.GetHistoryBytes(), s.GetHistoryBytesMax()
@@ -234,7 +236,8 @@ func (s *clusterStatus) exitError() error {
 // writeTable prints a table with a row for each node.
 func (s clusterStatus) writeTable(w io.Writer) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "NODE\tENDPOINT\tROLE\tREADY\tTERM\tLEADER\tCOMMIT\tAPPLIED\tLAG\tREVISION\tKEYS\tVERSION\tHISTORY")
+	fmt.Fprintln(t,
+		"NODE\tENDPOINT\tROLE\tREADY\tTERM\tLEADER\tCOMMIT\tAPPLIED\tLAG\tREVISION\tKEYS\tVERSION\tHISTORY\tENGINE")
 	for _, n := range s.Nodes {
 		if n.Error != "" {
 			fmt.Fprintf(t, "?\t%s\t%s\n", n.Endpoint, n.Error)
@@ -250,8 +253,9 @@ func (s clusterStatus) writeTable(w io.Writer) error {
 		if n.Waiting != "" {
 			role = "waiting"
 		}
-		fmt.Fprintf(t, "%d\t%s\t%s\t%v\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%s\t%s\n", n.Node, n.Endpoint, role, n.Ready,
-			n.Term, n.Leader, n.Commit, n.Applied, n.Lag, n.Revision, n.Keys, n.Version, history)
+		fmt.Fprintf(t, "%d\t%s\t%s\t%v\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%s\t%s\t%s\n", n.Node, n.Endpoint, role, n.Ready,
+			n.Term, n.Leader, n.Commit, n.Applied, n.Lag, n.Revision, n.Keys, n.Version, history,
+			engine.Named(n.Engine))
 	}
 	return t.Flush()
 }
@@ -296,7 +300,7 @@ func NewStatusCommand() *cobra.Command {
 
 LAG is the number of committed entries that a node has not applied yet. HISTORY is how many
 minutes of old revisions can be read: "all" if none has been compacted, and "?" if the node does
-not report it.
+not report it. ENGINE is the node's Raft library.
 
 Warnings below the table name each node that is slow, is being replaced, or waits to be replaced.
 

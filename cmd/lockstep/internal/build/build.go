@@ -56,7 +56,7 @@ func NewVersionCommand() *cobra.Command {
 			if v.Commit != "" {
 				text += " (" + v.Commit + ")"
 			}
-			return cli.PrintResult(c, v, "lockstep %s %s %s\n", text, v.Go, v.Platform)
+			return cli.PrintResult(c, v, "lockstep %s %s %s engine %s\n", text, v.Go, v.Platform, engine.Linked())
 		},
 	}
 }

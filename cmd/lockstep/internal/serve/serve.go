@@ -23,6 +23,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/build"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/linequeue"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.opentelemetry.io/otel"
@@ -78,8 +79,11 @@ func runNode(ctx context.Context, o options) error {
 		Logger: log, LogLevel: level, Version: build.Current().Version, Settings: o.Settings,
 	}, func(*host.Host) { started() })
 	if r := (*transport.Refusal)(nil); errors.As(err, &r) && r.Code == transport.RefusedInstance {
-		err = fmt.Errorf("%w; its data-dir is %s now; if another machine runs node %d, "+
-			"give this one its own id and an empty directory instead", err, o.Config.DataDir, o.Config.Node)
+		err = fmt.Errorf("%w; its data-dir is %s now", err, o.Config.DataDir)
+		if engine.Linked().Has(engine.MemberChanges) {
+			err = fmt.Errorf("%w; if another machine runs node %d, "+
+				"give this one its own id and an empty directory instead", err, o.Config.Node)
+		}
 	}
 	return ClassifyError(err)
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -52,6 +53,7 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
   lockstep sim --for 10m --fail-fast
   lockstep sim --seed 17 --trace --until 12.5s
   lockstep sim plan 17 > plan.yaml; lockstep sim --plan plan.yaml`,
+		PreRunE: checkEngine,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if os.Getenv(fleet.WorkerVariable) != "" {
 				return fleet.Serve(c.InOrStdin(), c.OutOrStdout(), fleet.RunSeed)
@@ -84,6 +86,13 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 		"print every failure, and the counts of all operations, faults and probes")
 	c.AddCommand(newPlanCommand(), newShrinkCommand(), newLikelihoodCommand())
 	return c
+}
+
+// checkEngine refuses a run that would test another engine than that of this binary.
+func checkEngine(*cobra.Command, []string) error {
+	e := engine.Linked()
+	hint := "in a clone of the repository, run `make sim-nodes ENGINE=" + e.Name + "`"
+	return exit.Wrap(exit.Usage, hint, e.Require(engine.CoreSimulation))
 }
 
 // completeSettings fills in the settings that no flag sets directly, and validates all of them.

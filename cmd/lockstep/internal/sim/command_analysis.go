@@ -23,6 +23,7 @@ func configureAnalysisCommand(
 ) *cobra.Command {
 	s := settings{Single: true}
 	c.Args = cli.Args(0, 1)
+	c.PreRunE = checkEngine
 	c.RunE = func(c *cobra.Command, args []string) error {
 		if err := completeAnalysisSettings(c, &s, args); err != nil {
 			return err

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 )
@@ -13,6 +14,7 @@ type summaryJSON struct {
 	// Version is the version of this program. A trace hash is reproducible only with the same
 	// version.
 	Version     string         `json:"version"`
+	Engine      string         `json:"engine"`
 	Profile     string         `json:"profile"`
 	From        uint64         `json:"from"`
 	Seeds       uint64         `json:"seeds"`
@@ -62,8 +64,8 @@ func (s *settings) writeSummaryJSON(sum *fleet.Summary) error {
 		Interrupted: sum.Interrupted, Failures: []failureJSON{}, Unreached: []string{}, Wall: sum.Wall.Seconds(),
 		Simulated: sum.Simulated.Seconds(), CPU: sum.CPU.Seconds(), Events: sum.Events, Steps: sum.Steps,
 		Operations: sum.Operations, Outcomes: sum.Outcomes, Faults: faultCounts(sum), Probes: sum.Probes,
-		Porcupine: sum.Porcupine,
-		Slowest:   slowestJSON{sum.Slowest, sum.SlowestTime.Seconds()}, Twice: sum.Twice,
+		Porcupine: sum.Porcupine, Engine: engine.Linked().Name,
+		Slowest: slowestJSON{sum.Slowest, sum.SlowestTime.Seconds()}, Twice: sum.Twice,
 	}
 	for _, p := range sum.Unreached() {
 		j.Unreached = append(j.Unreached, p.Name)

@@ -13,6 +13,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/sim/fleet"
@@ -68,8 +69,8 @@ func (s *settings) printSummary(sum *fleet.Summary, err error) {
 	wall := max(sum.Wall.Seconds(), 1e-9)
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
-	row("seeds", "%s, from %d on, profile %s, %s",
-		human.Thousands(sum.Seeds), sum.From, sum.Profile, human.Count(sum.Workers, "worker"))
+	row("seeds", "%s, from %d on, profile %s, %s, engine %s",
+		human.Thousands(sum.Seeds), sum.From, sum.Profile, human.Count(sum.Workers, "worker"), engine.Linked())
 	row("time", "%.1f s, %.1f seeds/s", wall, float64(sum.Seeds)/wall)
 	if !s.Verbose {
 		row("simulated", "%v with %s and %s", sum.Simulated.Round(time.Second),

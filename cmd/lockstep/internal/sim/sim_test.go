@@ -55,7 +55,7 @@ seed 19 failed: panic
   replay: lockstep sim --seed 19
   shrink: lockstep sim shrink 19
 
-seeds       1,234, from 1 on, profile standard, 2 workers
+seeds       1,234, from 1 on, profile standard, 2 workers, engine etcd-raft
 time        60.0 s, 20.6 seeds/s
 CPU         120.0 s, 10.3 seeds/s per core
 simulated   20h0m0s, 1,200 times real time

@@ -9,12 +9,13 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
 )
 
-// checkIdentities refuses a node's directory that holds the data of another cluster or node. It
+// checkIdentities refuses a node's directory that belongs to another cluster, node or engine. It
 // accepts one without an identity, and, in a cluster that has formed, one with a damaged identity:
 // the node's peers decide what becomes of it.
 func checkIdentities(p clusterPlan, formed bool) error {
@@ -28,6 +29,10 @@ func checkIdentities(p clusterPlan, formed bool) error {
 			return exit.New(exit.BadData, "put it back where it belongs, or choose another --dir",
 				"%s holds node %d of cluster %s, and node %d of cluster %s is expected",
 				n.Dir, cluster.NodeNumber(id.Node), id.Cluster, n.ID, p.Cluster)
+		case engine.NameInSettings(id.Settings) != engine.Linked().Name:
+			return exit.New(exit.BadData, "choose another --dir; "+engine.SwitchAdvice,
+				"%s was made with the engine %s, but this binary has the engine %s",
+				n.Dir, engine.NameInSettings(id.Settings), engine.Linked().Name)
 		}
 	}
 	return nil
@@ -77,7 +82,9 @@ func (p clusterPlan) checkMajority(intact []plannedNode, command string, running
 	}
 	n := intact[0]
 	rescue := fmt.Sprintf("`%s backup rescue.lockstep --stale --endpoint %s`", command, n.GRPC)
-	if !running {
+	if !running && engine.Linked().CheckSize(1) != nil {
+		rescue = fmt.Sprintf("`%s backup rescue.lockstep --data-dir %s`", command, quote.Word(n.Dir))
+	} else if !running {
 		rescue = fmt.Sprintf("`%s %s` and %s", command, strings.Join(p.rescueArgs(n), " "), rescue)
 	}
 	return exit.New(exit.BadData,

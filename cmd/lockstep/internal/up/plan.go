@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
@@ -61,6 +62,9 @@ type plannedNode struct {
 }
 
 func newPlan(m manifest, dir string) (clusterPlan, error) {
+	if err := engine.Linked().CheckSize(m.Nodes); err != nil {
+		return clusterPlan{}, exit.Wrap(exit.Usage, "choose that many with --nodes, in a new --dir", err)
+	}
 	if m.Nodes < 1 || m.Nodes > nodesMax {
 		return clusterPlan{}, exit.New(exit.Usage, fmt.Sprintf("choose 1 to %d with --nodes", nodesMax),
 			"%d nodes are not possible", m.Nodes)

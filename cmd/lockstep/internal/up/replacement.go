@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 )
 
@@ -19,7 +20,7 @@ const autoReplaceVariable = "LOCKSTEP_AUTO_REPLACE"
 // isAutoReplaceOn reports whether the nodes replace themselves, which is the default under `up`.
 func isAutoReplaceOn() bool {
 	on, err := input.Bool(input.Unquote(os.Getenv(autoReplaceVariable)))
-	return on || err != nil
+	return (on || err != nil) && engine.Linked().Has(engine.MemberChanges)
 }
 
 // dataState is what the supervisor last saw of a node's data directory.
@@ -70,6 +71,8 @@ func (s *supervisor) noteLostData(n plannedNode) error {
 		return err
 	} else if err != nil {
 		reason = err.Error()
+	} else if e := engine.Linked(); !e.Has(engine.MemberChanges) {
+		reason = e.LostNodeAdvice(n.ID)
 	} else if !isAutoReplaceOn() || s.options.NoRestart {
 		reason = fmt.Sprintf("run `%s member replace %d --no-wait%s`, and restart `up`",
 			s.options.Command, n.ID, endpointFlag(s.plan))

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/certs"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
@@ -38,7 +39,8 @@ func (r *jsonReporter) printReady(p clusterPlan, leader uint64) {
 	r.printLine(struct {
 		Nodes  []plannedNode `json:"nodes"`
 		Leader uint64        `json:"leader"`
-	}{p.Nodes, leader})
+		Engine string        `json:"engine"`
+	}{p.Nodes, leader, engine.Linked().Name})
 	r.started = true
 	for _, e := range r.earlyEvents {
 		r.printLine(e)
@@ -163,6 +165,7 @@ func (r *textReporter) printReady(p clusterPlan, leader uint64) {
 	}
 	t.Flush()
 	b.WriteString(formatLinks(p.runningNodes(), dir))
+	fmt.Fprintf(&b, "Engine        %s\n", engine.Linked())
 	b.WriteString(r.formatExamples(p, leader))
 	fmt.Fprint(r.out, b.String())
 }
