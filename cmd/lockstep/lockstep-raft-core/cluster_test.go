@@ -108,7 +108,7 @@ func (c *testCluster) start(program, flags string, nodes ...int) {
 		c.spawn(n, program, "serve"+c.flags(n)+flags)
 	}
 	for _, n := range nodes {
-		c.await(`lockstep_ready 1`, c.metrics, n)
+		c.await(`\nlockstep_ready 1`, c.metrics, n)
 	}
 }
 

@@ -54,7 +54,7 @@ func TestNodesNameTheEngineAndRefuseWhatItLacks(t *testing.T) {
 			assert.Regexp(t, "^4.*the engine raft-core has no", call("POST", c.address(n, etcdPort)+"/v3/"+path, "{}"))
 		}
 	}
-	leader := c.await("lockstep_raft_is_leader 1", c.metrics, 1, 2, 3)
+	leader := c.await(`\nlockstep_raft_is_leader 1`, c.metrics, 1, 2, 3)
 	c.stop(syscall.SIGTERM, leader)
 	assert.Zero(t, c.nodes[leader].Wait().Code)
 	assert.NotContains(t, c.log(leader), "leadership")
