@@ -116,7 +116,7 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	defer file.Close()
 	claims := o.Driver.Claims()
 	r.recorder, err = linearizability.NewRecorder(file, linearizability.RecorderOptions{Origin: history.Origin{
-		Store: store.Title(claims.Store, claims.Engine), Command: o.Command, Seed: o.Plan.Seed, HasSeed: true,
+		Store: store.NameInHistory(claims.Store, claims.Engine), Command: o.Command, Seed: o.Plan.Seed, HasSeed: true,
 		Revisions: claims.Revisions, Transactions: claims.Transactions,
 		AlwaysRevision: claims.AlwaysRevision, Guesses: claims.Coordination}})
 	if err != nil {

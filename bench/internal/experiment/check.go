@@ -52,7 +52,7 @@ func (t *testbed) recordHistory(s *subject) (_ *linearizability.Recorder, err er
 	if h.file, err = os.Create(filepath.Join(dir, historyName)); err != nil {
 		return nil, err
 	}
-	title := harness.Title(s.Driver.Name, t.report.Engines[s.Name])
+	title := harness.NameInHistory(s.Driver.Name, t.report.Engines[s.Name])
 	origin := history.Origin{Store: title, Command: t.command, Seed: t.model.Seed, HasSeed: true}
 	if s.Driver.Revisions {
 		origin.Revisions = history.Contract

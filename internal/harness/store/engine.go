@@ -21,6 +21,15 @@ func Title(name, engineName string) string {
 	return name + " on " + engine.Named(engineName).String()
 }
 
+// NameInHistory is Title for a history's header. It omits the default engine, since programs
+// compare that field.
+func NameInHistory(name, engineName string) string {
+	if engineName == engine.EtcdRaft {
+		return name
+	}
+	return Title(name, engineName)
+}
+
 // EngineOverHTTP returns the name of the engine of the Lockstep node at an address. It returns ""
 // if no such node responds, since a report must not guess.
 func EngineOverHTTP(ctx context.Context, address string) string {
