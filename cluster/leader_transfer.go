@@ -3,8 +3,6 @@ package cluster
 import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/tracker"
-
-	"github.com/lockstepdb/lockstep/internal/engine"
 )
 
 // leaderTransfer is a transfer of leadership that is in progress.
@@ -63,8 +61,6 @@ func (n *Node) isLeader() bool {
 func (n *Node) transferLeadership(id, wanted uint64, cause transferCause) {
 	to, eligible := n.pickTransferee(wanted)
 	switch {
-	case !engine.Linked().Has(engine.LeaderTransfer):
-		n.refuse(id, ReasonMembership) // as if no voter could take over
 	case n.transfer.waiting:
 		n.refuse(id, ReasonTransferring)
 	case n.isPeerInstalling(wanted):

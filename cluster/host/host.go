@@ -505,7 +505,7 @@ func (h *Host) logHandover(r cluster.Reply) {
 	case r.Outcome == cluster.Done:
 		h.log.Info("leadership transferred", "leader", cluster.NodeNumber(r.Leader))
 	case r.Reason == cluster.ReasonNotLeader, r.Reason == cluster.ReasonNoLeader, r.Reason == cluster.ReasonMembership:
-		// This node was not the leader, there is no other voter, or the engine has no transfer.
+		// This node was not the leader, or there is no other voter.
 	case r.Outcome == cluster.Unknown:
 		h.log.Warn("leadership was offered to another node, but no new leader is known")
 	default:

@@ -21,7 +21,7 @@ type Raft interface {
 	ReportSnapshot(id uint64, status raft.SnapshotStatus)
 	ForgetLeader() error
 
-	// An engine without LeaderTransfer ignores these two.
+	// An engine without LeaderTransfer ignores Campaign, and at TransferLeader only resigns.
 	Campaign() error
 	TransferLeader(to uint64)
 	// ApplyConfChange is never called if Step refuses to propose changes of members.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"path"
 	"regexp"
 	"strings"
 )
@@ -24,6 +25,10 @@ func HostBugs() []Bug { return mustRead("bank/host/*") }
 // nodeBugs returns the bugs in host, transport and server that the simulator of whole nodes must
 // find. Bank does not include them, and Find returns them only by name.
 func nodeBugs() []Bug { return mustRead("bank/nodes/*") }
+
+// raftCoreBugs returns the bugs that each remove a guard of the engine raft-core. They are found
+// like nodeBugs.
+func raftCoreBugs() []Bug { return mustRead("bank/raft-core/*") }
 
 // mustRead returns the bugs in the files that match a pattern, in the order of the files' names. It
 // panics if a file is malformed, since the files are part of the program.
@@ -66,6 +71,8 @@ func parseBug(file, text string) (Bug, error) {
 			b.Seldom = true
 		case strings.HasPrefix(line, "test ") && len(strings.Fields(line)) == 3:
 			b.unitTest, b.Seldom = strings.Fields(line)[1:], true
+		case strings.HasPrefix(line, "with ") && before == nil:
+			err = b.addEditsOf(path.Dir(file), strings.Fields(line)[1:])
 		case before == nil:
 			err = fmt.Errorf(`expected "@@ FILE", "twice", "seldom", "test PACKAGE NAME" or a comment, not %q`, line)
 		case line == "" || line[0] == ' ': // editors remove the space of an empty line
@@ -82,7 +89,7 @@ func parseBug(file, text string) (Bug, error) {
 			return Bug{}, fmt.Errorf("%s:%d: %w", file, i+2, err)
 		}
 	}
-	if b.Title == "" || before == nil {
+	if b.Title == "" || len(b.Edits)+len(b.Raft) == 0 {
 		return Bug{}, fmt.Errorf("%s: expected a title on the first line, and at least one edit after it", file)
 	}
 	return b, nil
@@ -110,4 +117,16 @@ func (b *Bug) addEdit(words []string) (before, after *string, err error) {
 		return &e.Old, &e.New, nil
 	}
 	return nil, nil, errors.New(`expected "@@ FILE" or "@@ raft FILE FUNCTION [call|value|comparison NAME]"`)
+}
+
+// addEditsOf adds the edits of the bugs in dir that have these names.
+func (b *Bug) addEditsOf(dir string, names []string) error {
+	for _, name := range names {
+		found := mustRead(dir + "/[0-9][0-9]-" + name + ".diff")
+		if len(found) != 1 {
+			return fmt.Errorf("no bug in %s is called %q", dir, name)
+		}
+		b.Edits = append(b.Edits, found[0].Edits...)
+	}
+	return nil
 }

@@ -51,13 +51,13 @@ type RaftEdit struct {
 }
 
 // Find returns the bugs with the given names in the order of Bank, or all of Bank if names is
-// empty. It also knows the names in bank/nodes, whose bugs come last.
+// empty. It also knows the names in bank/nodes and bank/raft-core, whose bugs come last.
 func Find(names []string) ([]Bug, error) {
 	bugs := Bank()
 	if len(names) == 0 {
 		return bugs, nil
 	}
-	bugs = append(bugs, nodeBugs()...)
+	bugs = slices.Concat(bugs, nodeBugs(), raftCoreBugs())
 	for _, name := range names {
 		if !slices.ContainsFunc(bugs, func(b Bug) bool { return b.Name == name }) {
 			return nil, fmt.Errorf("no bug is called %q", name)

@@ -126,7 +126,7 @@ func TestEveryEditFits(t *testing.T) {
 	dir := root(t)
 	raft, err := raftDir(t.Context(), dir)
 	require.NoError(t, err)
-	for _, b := range slices.Concat(Bank(), HostBugs(), nodeBugs()) {
+	for _, b := range slices.Concat(Bank(), HostBugs(), nodeBugs(), raftCoreBugs()) {
 		_, err := b.editedFiles(dir)
 		assert.NoError(t, err, b.Name)
 		_, err = b.editedRaftFiles(raft)

@@ -32,5 +32,6 @@
 //	                        backslash removes the line break.
 //	twice, seldom           set Bug.Twice and Bug.Seldom
 //	test PACKAGE NAME       names the unit test that detects a bug for which no check exists
+//	with NAME...            adds the edits of these bugs of the same directory
 //	# TEXT                  a comment
 package bugs

@@ -57,7 +57,6 @@ func TestNodesNameTheEngineAndRefuseWhatItLacks(t *testing.T) {
 	leader := c.await(`\nlockstep_raft_is_leader 1`, c.metrics, 1, 2, 3)
 	c.stop(syscall.SIGTERM, leader)
 	assert.Zero(t, c.nodes[leader].Wait().Code)
-	assert.NotContains(t, c.log(leader), "leadership")
 }
 
 func TestWritesSurviveSnapshotsAndKills(t *testing.T) {

@@ -2,6 +2,7 @@ package raftcore
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
@@ -80,8 +81,18 @@ func (n *member) replicate(p *peer) {
 	case p.state == tracker.StateReplicate && p.sent <= p.match && lastIndex(c.Message) > p.match:
 		n.sendAppend(p, p.match, c.GetEntries()[p.match-c.GetIndex():])
 		p.resendAt = n.ticks + n.config.ElectionTick
+	case p.state == tracker.StateReplicate && len(c.GetEntries()) == 0:
+		p.respond(nil) // the library has nothing to learn
 	}
 	n.acknowledge(p)
+}
+
+// isIdle reports whether a leader has nothing to send or to commit before the next tick.
+func (n *member) isIdle() bool {
+	isBusy := func(p *peer) bool {
+		return p.state != tracker.StateReplicate || p.match < n.commit || n.ticks >= p.heartbeatAt
+	}
+	return n.isLeader() && n.commit == n.journal.last() && !slices.ContainsFunc(n.peers, isBusy)
 }
 
 // sendAppend sends the entries of the library's call that follow an index.
@@ -113,12 +124,15 @@ func (n *member) sendSnapshot(p *peer) {
 
 func (n *member) sendHeartbeat(p *peer) {
 	p.commit, p.heartbeatAt = min(n.commit, p.match), n.ticks+n.config.HeartbeatTick
+	if n.leadership.transferee != raft.None {
+		return
+	}
 	m := n.newMessage(raftpb.MsgHeartbeat, p.id)
 	m.Commit, m.Context = new(p.commit), binary.BigEndian.AppendUint64(nil, n.leadership.round)
 	n.send(m)
 }
 
-// announceCommit sends a new commit index at once, because followers' reads and watches wait for it.
+// announceCommit sends a new commit index at once, since followers' reads and watches wait for it.
 func (n *member) announceCommit() {
 	for _, p := range n.peers {
 		if min(n.commit, p.match) > p.commit {

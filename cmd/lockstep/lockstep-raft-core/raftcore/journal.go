@@ -64,13 +64,13 @@ func (n *member) loadJournal() error {
 	first, firstErr := log.FirstIndex()
 	last, lastErr := log.LastIndex()
 	term, termErr := log.Term(first - 1)
-	entries, err := log.Entries(first, last+1, math.MaxUint64)
-	if err := errors.Join(firstErr, lastErr, termErr, err); err != nil {
-		return err
-	}
 	n.journal.reset(first-1, term)
 	n.journal.applied = n.config.Applied
-	return n.journal.Append(entries)
+	if err := errors.Join(firstErr, lastErr, termErr); err != nil || last < first {
+		return err
+	}
+	entries, err := log.Entries(first, last+1, math.MaxUint64)
+	return errors.Join(err, n.journal.Append(entries))
 }
 
 // save makes the node write the term, the vote and the entries, which replace the journal's from

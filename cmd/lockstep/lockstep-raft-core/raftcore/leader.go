@@ -19,6 +19,8 @@ type leadership struct {
 	durable uint64 // the index of its last entry that is durable on its own disk
 	round   uint64 // the number of its latest read, which every heartbeat carries
 	reads   []read // oldest first; at most readsMax
+
+	transferee uint64 // not raft.None once it has resigned
 }
 
 // becomeLeader begins a term with an empty batch, whose commit also commits all earlier entries.
@@ -28,7 +30,8 @@ func (n *member) becomeLeader() {
 	n.leader = n.config.ID
 	n.leadership = leadership{first: n.journal.last() + 1}
 	n.resetPeers()
-	_ = n.submit([]*raftpb.Entry{{Data: kv.AppendBatch(nil, kv.BatchID{}, nil)}}) // fails only in a later term
+	empty := kv.AppendBatch(nil, kv.BatchID{}, nil)
+	_ = n.submit([]*raftpb.Entry{{Data: empty}}) // fails only in a later term
 }
 
 func (n *member) propose(entries []*raftpb.Entry) error {
@@ -47,6 +50,7 @@ func (n *member) propose(entries []*raftpb.Entry) error {
 // only if it has appended none. If the term ends midway, the rest is lost like any entry that was
 // not replicated.
 func (n *member) submit(entries []*raftpb.Entry) error {
+	n.library.idle.Store(false) // Submit begins a round
 	var added []*raftpb.Entry
 	for _, e := range entries {
 		data := bytes.Clone(e.GetData()) // the node reuses its buffer
@@ -75,7 +79,8 @@ func (n *member) acknowledge(p *peer) {
 	// Guard unsynced-leader: the library counts the leader's own copy from the moment of Submit. So
 	// it learns of a follower's copy only when the leader's is durable.
 	index := min(p.match, n.leadership.durable)
-	if p.waitsFor(raftpb.MsgApp) && index > p.call.GetIndex() || p.waitsFor(raftpb.MsgSnap) && index >= p.call.GetIndex() {
+	if p.waitsFor(raftpb.MsgApp) && index > p.call.GetIndex() ||
+		p.waitsFor(raftpb.MsgSnap) && index >= p.call.GetIndex() {
 		p.respond(&raftpb.Message{Index: &index})
 	}
 }
@@ -89,6 +94,14 @@ func (n *member) Tick() {
 	responsive := func(p *peer) bool { return n.ticks-p.heardAt <= quorumElections*n.config.ElectionTick }
 	if n.isLeader() && !n.isQuorum(responsive) {
 		n.stepDown(n.term + 1)
+	}
+}
+
+// TransferLeader resigns, for a node that stops or whose disk hangs. The library can't choose a
+// successor. So the leader ends its heartbeats, and the followers elect one after their timeout.
+func (n *member) TransferLeader(to uint64) {
+	if n.isLeader() {
+		n.leadership.transferee = to
 	}
 }
 

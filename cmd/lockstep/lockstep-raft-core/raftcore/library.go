@@ -37,6 +37,7 @@ type library struct {
 
 	calls     chan *call
 	delivered atomic.Uint64 // the highest index that the library has delivered as committed
+	idle      atomic.Bool   // makes the library skip its calls, which wake the event loop
 }
 
 // start starts the library with the given state. It runs until the host stops.
@@ -106,7 +107,7 @@ func (l *library) appendEntries(m *raftpb.Message) reply {
 		entry := appendNew(&q.Entries)
 		entry.Term, entry.Cmd = int64(e.GetTerm()), e.GetData()
 	}
-	// Guard uncompared-commit: the library would also commit its entries after those of the message.
+	// Guard uncompared-commit: the library would also commit its entries after the message's.
 	q.LeaderCommitIndex = int64(min(m.GetCommit(), lastIndex(m)))
 	r, _ := l.AppendEntries(context.Background(), q)
 	return reply{
@@ -125,7 +126,7 @@ func (l *library) installSnapshot(m *raftpb.Message) reply {
 		return reply{}
 	}
 	// The library replies with the term that it had before the call.
-	return reply{term: uint64(max(r.Term, q.Term)), accepted: r.Term <= q.Term}
+	return reply{term: uint64(max(r.Term, q.Term))}
 }
 
 // advanceTerm makes the library a follower in a later term. It has no method for that, so this is a

@@ -124,6 +124,7 @@ func (n *member) HasReady() bool {
 		n.releaseReads()
 		n.announceCommit()
 	}
+	n.library.idle.Store(n.isIdle())
 	n.applyCommitted()
 	n.compact()
 	if state := n.softState(); state != n.reported {
@@ -205,7 +206,9 @@ func (n *member) send(m *raftpb.Message) { n.ready.Messages = append(n.ready.Mes
 
 func (n *member) BasicStatus() raft.BasicStatus {
 	state := &raftpb.HardState{Term: new(n.term), Vote: new(n.vote), Commit: new(n.commit)}
-	return raft.BasicStatus{ID: n.config.ID, HardState: state, SoftState: n.softState()}
+	return raft.BasicStatus{
+		ID: n.config.ID, HardState: state, SoftState: n.softState(), LeadTransferee: n.leadership.transferee,
+	}
 }
 
 func (n *member) ForgetLeader() error {
@@ -217,8 +220,7 @@ func (n *member) ForgetLeader() error {
 
 // The library campaigns only when its timer fires, and its members are fixed.
 
-func (n *member) Campaign() error       { return nil }
-func (n *member) TransferLeader(uint64) {}
+func (n *member) Campaign() error { return nil }
 
 func (n *member) ApplyConfChange(raftpb.ConfChangeI) *raftpb.ConfState {
 	return &raftpb.ConfState{Voters: n.library.voters}

@@ -11,7 +11,7 @@ import (
 // a lease that voters respect. So reads use ReadIndex (Ongaro's thesis, section 6.4): a quorum must
 // answer a heartbeat that was sent after the read arrived.
 
-// readsMax bounds the reads that wait at a leader. Each stands for all waiting reads of one node,
+// readsMax bounds the reads that wait at a leader. Each serves all waiting reads of one node,
 // which asks again if it gets no answer.
 const readsMax = 256
 

@@ -31,7 +31,7 @@ func newTransport[VQ, VR, AQ, AR, SQ, SR any](
 }
 
 func (t transport[_, _, _, _, _, _]) PeersCount() int          { return len(t.library.voters) }
-func (t transport[_, _, _, _, _, _]) IsPeerAvailable(int) bool { return true }
+func (t transport[_, _, _, _, _, _]) IsPeerAvailable(int) bool { return !t.library.idle.Load() }
 
 func (t transport[Q, R, _, _, _, _]) SendRequestVote(ctx context.Context, to int, q *Q) (*R, error) {
 	r := new(R)
