@@ -109,7 +109,7 @@ func (c *command) compile(ctx context.Context, sources map[string]string, v vari
 	if len(sources) > 0 {
 		v.suffix += "-bugs"
 	}
-	binary := filepath.Join(binDir, "runseed"+v.suffix)
+	binary := filepath.Join(binDir, "runseed"+selectedEngine().suffix+v.suffix)
 	args := slices.Concat(v.flags,
 		[]string{"-buildvcs=false", "-tags", overlay.Tag, "-overlay", overlayPath, "./internal/runseed"})
 

@@ -179,3 +179,14 @@ func TestProfilesAreSummedByPackage(t *testing.T) {
 	assert.Equal(t, map[string]coverage{"cluster/host": {5, 2}}, parseProfile("mode: set\n"+
 		modulePrefix+"cluster/host/a.go:1.2,3.4 2 7\n"+modulePrefix+"cluster/host/b.go:1.2,3.4 3 0\n"))
 }
+
+func TestARaceWithinTheLibraryIsItsDefect(t *testing.T) {
+	t.Setenv("ENGINE", "raft-core")
+	const library, ours = "github.com/shrtyk/raft-core/raft.(*Raft).applier()", "github.com/lockstepdb/lockstep/kv.F()"
+	report := func(second string) string {
+		return "WARNING: DATA RACE\nWrite at 0x01 by goroutine 8:\n  " + library + "\n\n" +
+			"Previous read at 0x01 by goroutine 9:\n  runtime.slicecopy()\n  " + second + "\n  " + library + "\n"
+	}
+	require.Contains(t, classifyCrash(report(library), nil), "a defect of the library")
+	require.Equal(t, "data race: the race detector reported one", classifyCrash(report(ours), nil))
+}

@@ -4,7 +4,7 @@
 // It builds internal/runseed with the patches of internal/overlay, and starts one process for each
 // seed. options.go has the flags, build.go compiles, process.go runs one seed, and search.go runs
 // many. report.go saves and explains a run, and shrink.go reduces a failure. planted.go, cover.go
-// and debug.go implement --bugs, --cover and --debug.
+// and debug.go implement --bugs, --cover and --debug, and engine.go ENGINE=raft-core.
 package main
 
 import (
@@ -111,6 +111,10 @@ func (c *command) buildAndRun(ctx context.Context) error {
 	if err := c.prepareToolchain(ctx); err != nil {
 		return err
 	}
+	if err := c.linkEngine(); err != nil {
+		return err
+	}
+	c.summary.Engine = selectedEngine().name
 	c.summary.Commit, c.summary.Go, c.summary.Race = commit(ctx), c.toolchain.Version, c.race
 	if len(c.bugs) > 0 && !c.single {
 		return c.findPlantedBugs(ctx)

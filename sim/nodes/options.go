@@ -33,6 +33,7 @@ Examples:
   make sim-nodes ARGS="--seeds 100 --from 4000 --keep-going"
   make sim-nodes ARGS="--seed 17 --debug"
   make sim-nodes ARGS="--bugs all"
+  make sim-nodes ENGINE=raft-core
 
 Flags:
 `
@@ -176,5 +177,5 @@ func (o *options) replayCommand(j job, more ...string) string {
 	if j.bug != "" {
 		args = append(args, "--bugs", j.bug)
 	}
-	return `make sim-nodes ARGS="` + strings.Join(args, " ") + `"`
+	return selectedEngine().make + ` ARGS="` + strings.Join(args, " ") + `"`
 }

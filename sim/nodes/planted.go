@@ -17,8 +17,6 @@ import (
 	"github.com/lockstepdb/lockstep/sim/bugs"
 )
 
-const bugsDir = "sim/bugs/bank/nodes"
-
 // bugSearch is the result of the search for one planted bug.
 type bugSearch struct {
 	Name  string        `json:"name"`
@@ -30,9 +28,9 @@ type bugSearch struct {
 	Unrelated []uint64 `json:"unrelated,omitempty"`
 }
 
-// bugNames returns the names of the bugs in bugsDir. A file's name is like 07-name.diff.
+// bugNames returns the names of the engine's bugs. A file's name is like 07-name.diff.
 func bugNames() (names []string) {
-	files, _ := filepath.Glob(bugsDir + "/*.diff")
+	files, _ := filepath.Glob(selectedEngine().bugsDir + "/*.diff")
 	for _, file := range files {
 		_, name, _ := strings.Cut(strings.TrimSuffix(filepath.Base(file), ".diff"), "-")
 		names = append(names, name)
@@ -44,7 +42,16 @@ func bugNames() (names []string) {
 func (o *options) resolveBugs() error {
 	known := bugNames()
 	if slices.Equal(o.bugs, []string{"all"}) && len(known) > 0 {
-		o.bugs = known
+		all, err := bugs.Find(known)
+		if err != nil {
+			return err
+		}
+		o.bugs = nil
+		for _, b := range all {
+			if !b.Seldom { // a Go test finds the others
+				o.bugs = append(o.bugs, b.Name)
+			}
+		}
 	}
 	for _, name := range o.bugs {
 		if !slices.Contains(known, name) {
@@ -56,7 +63,7 @@ func (o *options) resolveBugs() error {
 }
 
 // buildPlanted returns a program for each bug of --bugs, and one in which no bug is active. The
-// build contains all bugs of bugsDir, so that a replay with one of them uses the same binary.
+// build contains all bugs of bugNames, so that a replay with one of them uses the same binary.
 func (c *command) buildPlanted(ctx context.Context) (healthy program, planted []program, err error) {
 	all, err := bugs.Find(bugNames())
 	if err != nil {
@@ -120,7 +127,7 @@ func (c *command) findPlantedBugs(ctx context.Context) error {
 	s.From = c.first.seed
 	c.held = new(strings.Builder)
 	defer c.release()
-	c.printf("seeds from %d on; commit %s, %s\n\n", s.From, s.Commit, s.Go)
+	c.printf("seeds from %d on; commit %s, %s, engine %s\n\n", s.From, s.Commit, s.Go, s.Engine)
 	c.printf("%-*s  %-20s %6s %7s  %s\n", width, "bug", "found by", "seeds", "CPU s", "seed")
 	var missed []string
 	for _, p := range planted {
@@ -138,7 +145,7 @@ func (c *command) findPlantedBugs(ctx context.Context) error {
 		}
 		c.printf("%-*s  %-20s %6d %7.1f  %s\n", width, b.Name, check, b.Seeds, b.CPU.Seconds(), seed)
 	}
-	c.printf("\nreplay one with make sim-nodes ARGS=\"--bugs BUG --seed SEED\"\n")
+	c.printf("\nreplay one with %s ARGS=\"--bugs BUG --seed SEED\"\n", selectedEngine().make)
 	if len(missed) > 0 {
 		c.printVerdict("FAILED: %d of %s missed: %s", len(missed), human.Count(len(planted), "planted bug"),
 			strings.Join(missed, ", "))

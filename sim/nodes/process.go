@@ -199,6 +199,8 @@ func classifyCrash(stderr string, exitErr error) string {
 	case line == "":
 		lines := strings.Split(strings.TrimSpace(stderr), "\n")
 		return strings.TrimSuffix(fmt.Sprintf("crash: %v: %s", exitErr, lines[len(lines)-1]), ": ")
+	case strings.HasPrefix(line, "WARNING") && isRaceWithin(stderr, selectedEngine().library):
+		return "data race: a defect of the library " + selectedEngine().library + ", which makes both accesses"
 	case strings.HasPrefix(line, "WARNING"):
 		return "data race: the race detector reported one"
 	case strings.HasPrefix(text, "livelock"):
@@ -209,4 +211,15 @@ func classifyCrash(stderr string, exitErr error) string {
 		return "panic: " + line
 	}
 	return line
+}
+
+// racingFunction matches an access in the race detector's report, and captures the innermost
+// function outside the standard library.
+var racingFunction = regexp.MustCompile(`(?is)(?:read|write) at 0x.*?\n  (\w+\.[\w.]+/\S+)`)
+
+// isRaceWithin reports whether a module makes both accesses of the first race in a report.
+func isRaceWithin(report, module string) bool {
+	accesses := racingFunction.FindAllStringSubmatch(report, 2)
+	isOutside := func(access []string) bool { return !strings.HasPrefix(access[1], module+"/") }
+	return len(accesses) == 2 && !slices.ContainsFunc(accesses, isOutside)
 }

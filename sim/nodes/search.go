@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
@@ -25,6 +27,7 @@ type summary struct {
 	Interrupted bool          `json:"interrupted,omitempty"`
 	Commit      string        `json:"commit"`
 	Go          string        `json:"go"`
+	Engine      string        `json:"engine"`
 	Race        bool          `json:"race"`
 	From        uint64        `json:"from"`
 	Seeds       int           `json:"seeds"`
@@ -189,6 +192,10 @@ func (c *command) printTotals(last *result, elapsed time.Duration) {
 		c.printf("unchecked  %s\n", strings.Join(last.Unchecked, "\n           "))
 	} else if s.Unchecked > 0 {
 		c.printf("unchecked  in %s a check had too little evidence\n", human.Count(s.Unchecked, "seed"))
+	}
+	c.printf("engine     %s\n", engine.Named(s.Engine))
+	if err := faults.CheckEngine(s.Engine, faults.Wipe); err != nil {
+		c.printf("not run    %s: %v\n", faults.Wipe, err)
 	}
 	c.printf("build      commit %s, %s\n", s.Commit, s.Go)
 	if !c.keepGoing {

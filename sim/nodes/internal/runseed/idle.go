@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
 )
 
@@ -64,6 +65,9 @@ func (s *simulation) leftovers(slot int) string {
 	now, before := simrt.Goroutines(p.id), s.baseline[slot-1]
 	if s.setup.config.Tracing.Enabled {
 		before += 3 // the exporter keeps trying to reach its collector
+	}
+	if engine.Linked().Name == engine.RaftCore {
+		before++ // it counts the votes of a lost election until its next one
 	}
 	if now > before {
 		return fmt.Sprintf("%d goroutines instead of %d", now, before)

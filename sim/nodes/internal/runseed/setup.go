@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/workloads"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -43,6 +44,8 @@ func drawPlan(seed uint64) *faults.Plan {
 	kinds, _ := faults.Parse("all,-rot,-directory,-clock-ahead,-clock-back", faults.Kinds())
 	// Most kinds are faults of the network, so those that restart a node get more weight.
 	kinds = append(kinds, plan.Crash, plan.Crash, plan.CrashAll, faults.Stop, faults.Stop, faults.Wipe, plan.Pause)
+	linked := engine.Linked().Name
+	kinds = slices.DeleteFunc(kinds, func(k plan.Kind) bool { return faults.CheckEngine(linked, k) != nil })
 	const second = plan.Duration(time.Second)
 	p := faults.Draw(faults.Shape{
 		Seed: seed, Nodes: pick(r, 3, 3, 3, 3, 3, 5), For: 18 * second, Kinds: kinds, Clients: 8,
@@ -51,6 +54,10 @@ func drawPlan(seed uint64) *faults.Plan {
 	p.Safety -= 5 * second
 	for i := range p.Faults {
 		p.Faults[i].At -= 2 * second
+	}
+	// The core simulator tests durability, but can run only etcd's library.
+	if linked != engine.EtcdRaft && r.IntN(5) == 0 {
+		p.Faults = drawPowerLosses(r, p)
 	}
 	return p
 }
@@ -74,10 +81,10 @@ func drawSetup(p *faults.Plan, without []string) *setup {
 	s.workloads = slices.DeleteFunc(s.workloads, func(name string) bool { return slices.Contains(without, name) })
 
 	c := &s.config
-	c.DataDir, c.Insecure, c.AutoReplace = "/data", true, r.IntN(3) > 0
+	c.DataDir, c.Insecure, c.AutoReplace = "/data", true, r.IntN(3) > 0 && engine.Linked().Has(engine.MemberChanges)
 	c.MemoryLimit = pick[host.Size](r, 128<<20, 128<<20, 1<<30)
 	c.Log.Level = pick(r, "info", "info", "info", "info", "info", "debug")
-	c.Raft.LeaseReads = p.Node.LeaseReads
+	c.Raft.LeaseReads = p.Node.LeaseReads && engine.Linked().Has(engine.LeaseReads)
 	c.Raft.SnapshotEntries, c.Raft.TailEntries = pick[uint64](r, 25, 100, 0), pick[uint64](r, 2, 20)
 	c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<20, diskReserve
 	c.KV.Shards = pick(r, 1, 16)
