@@ -46,7 +46,7 @@ export GO
 
 .DEFAULT_GOAL := help
 .PHONY: up down build build-raft-core run image binary release
-.PHONY: sim sim-nodes chaos check test test-all test-quick soak fuzz search sim-bugs sim-mutants sim-etcd chaos-canary sim-cover cover
+.PHONY: sim sim-nodes chaos check test test-all test-raft-core test-quick soak fuzz search sim-bugs sim-mutants sim-etcd chaos-canary sim-cover cover
 .PHONY: bench failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
 .PHONY: peers etcd-compat etcd-suite etcd-apps kube kube-storage kube-move kube-bench kube-apiserver kube-runner
 .PHONY: verify fmt lint vuln generate generated cross no-replace api-compat deploy-check pictures tools gotestsum clean help help-all
@@ -112,6 +112,11 @@ test: build gotestsum ## test every package, and a real cluster (10 min the firs
 
 test-all: build gotestsum ## test at full length, with the race detector, browsers and old releases (30 min)
 	@scripts/test.sh all
+
+test-raft-core: build tools ## lint and test the module of the engine raft-core (2 min)
+	$(IN_RAFT_CORE) $(GO) vet ./...
+	$(IN_RAFT_CORE) $(TOOLS)/staticcheck ./...
+	@scripts/test.sh raft-core
 
 test-quick: test ## the same as test
 

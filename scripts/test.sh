@@ -5,6 +5,7 @@
 #   scripts/test.sh all           make test-all, which is the next two
 #   scripts/test.sh all-plain     its part without the race detector
 #   scripts/test.sh all-race      its part with the race detector
+#   scripts/test.sh raft-core     make test-raft-core
 #   scripts/test.sh plain ARGS    go test ARGS
 #   scripts/test.sh race ARGS     go test -race ARGS
 #   scripts/test.sh in DIR ARGS   go test ARGS, in the module in DIR
@@ -105,6 +106,13 @@ all_race() {
 	race -short -run 'TestScripts/(access|backup|tls|up)|TestWorkers' ./cmd/lockstep ./sim/fleet
 }
 
+raft_core() {
+	cd cmd/lockstep/lockstep-raft-core || exit 1
+	export GOWORK="$PWD/shared-cache.work"
+	plain $full . ./raftcore
+	race ./defects
+}
+
 # gotestsum runs this script again, for the events of `go test -json`.
 if [ "${1:-}" = events ]; then
 	work=$2 mode=$3 status=0
@@ -115,6 +123,7 @@ if [ "${1:-}" = events ]; then
 	all) all_plain; all_race ;;
 	all-plain) all_plain ;;
 	all-race) all_race ;;
+	raft-core) raft_core ;;
 	plain | race) $mode "$@" ;;
 	in) cd "$1" && shift && plain "$@" || exit 1 ;;
 	esac
@@ -122,8 +131,8 @@ if [ "${1:-}" = events ]; then
 fi
 
 case ${1:-}:${2:-} in
-short: | all: | all-plain: | all-race: | plain:* | race:* | in:?*) ;;
-*) echo "usage: scripts/test.sh short | all | all-plain | all-race | plain ARGS | race ARGS | in DIR ARGS" >&2 && exit 64 ;;
+short: | all: | all-plain: | all-race: | raft-core: | plain:* | race:* | in:?*) ;;
+*) echo "usage: scripts/test.sh short | all | all-plain | all-race | raft-core | plain ARGS | race ARGS | in DIR ARGS" >&2 && exit 64 ;;
 esac
 work=$(mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT
