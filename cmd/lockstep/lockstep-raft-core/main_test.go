@@ -46,7 +46,7 @@ func TestNodesNameTheEngineAndRefuseWhatItLacks(t *testing.T) {
 		for _, args := range []string{
 			"member add 4", "member remove 2", "member promote 2", "member replace 2", "transfer-leader",
 		} {
-			assert.Contains(t, c.run(1, etcdRaft, args+c.endpoint(n)), "the engine raft-core has no")
+			assert.Contains(t, c.run(1, etcdRaft, args+c.endpoint(n)), "lockstep: the engine raft-core has no")
 		}
 		for _, path := range []string{
 			"cluster/member/add", "cluster/member/remove", "cluster/member/promote", "maintenance/transfer-leadership",

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/ids"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/spf13/cobra"
@@ -87,7 +88,7 @@ func changeMember(c *cobra.Command, change kvpb.MemberChange, node string, m *kv
 	return cli.WithClient(c, func(ctx context.Context, cluster *client.Client) error {
 		answer, err := cluster.ChangeMember(ctx, change, m)
 		if err != nil {
-			return err
+			return explainUnsupported(ctx, cluster, engine.MemberChanges, err)
 		}
 		return printMembers(c, answer.GetMembers(), 0)
 	}, cli.NewOutageLog(c).Attach)

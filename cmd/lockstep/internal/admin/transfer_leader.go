@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/spf13/cobra"
 )
@@ -84,5 +85,6 @@ func transferLeadership(
 			return &kvpb.TransferLeaderResponse{Leader: s.GetLeader(), Term: s.GetTerm()}, nil
 		}
 	}
-	return cluster.TransferLeader(ctx, to)
+	response, err := cluster.TransferLeader(ctx, to)
+	return response, explainUnsupported(ctx, cluster, engine.LeaderTransfer, err)
 }

@@ -5,6 +5,7 @@ import (
 	"net"
 	"regexp"
 	"runtime"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -175,4 +176,21 @@ func leakingCandidate(t *testing.T, test func(*testing.T)) {
 		require.ErrorContains(t, err, "blocked goroutines remain")
 	}()
 	test(t)
+}
+
+// A new term needs only two numbers to be saved. The library encodes all entries with them, under
+// its lock (raft/persistence.go:16), so the work grows with the log.
+func TestFullEncoding(t *testing.T) {
+	withFollower(func(t *testing.T, n *node) {
+		const size = 4 << 20
+		call(t, n.AppendEntries, `Term:1 Entries{Term:1 Cmd:"`+strings.Repeat("a", size)+`"}`)
+		var before, atSave runtime.MemStats
+		n.nextSave <- func() error {
+			runtime.ReadMemStats(&atSave)
+			return nil
+		}
+		runtime.ReadMemStats(&before)
+		call(t, n.AppendEntries, "Term:2")
+		require.Greater(t, atSave.TotalAlloc, before.TotalAlloc+size)
+	})(t)
 }

@@ -18,7 +18,7 @@ type peer struct {
 	state       tracker.StateType
 	match       uint64 // the last index that it has acknowledged
 	sent        uint64 // the last index of the last append or snapshot to it
-	resendAt    int    // when that counts as lost
+	probeAt     int    // when to ask whether that has arrived
 	commit      uint64 // the highest commit index in a heartbeat to it
 	heartbeatAt int    // when the next one is due
 	heardAt     int
@@ -57,34 +57,49 @@ func (n *member) resetPeers() {
 // replicate sends as much of a leader's call as is new to the peer.
 //
 // Guard unbounded-append: in each round the library sends everything that is not acknowledged,
-// including a snapshot, which would flood a slow link. Here only one of those is in flight.
-// Heartbeats are separate, so they wait neither for it nor for the follower's disk.
+// including a snapshot, which would flood a slow link. Here each is sent once, within limits.
+// Heartbeats are separate, so they wait neither for data nor for the follower's disk.
 func (n *member) replicate(p *peer) {
 	c := p.call
 	n.commitTo(c.GetCommit())
 	if n.ticks >= p.heartbeatAt {
 		n.sendHeartbeat(p)
 	}
-	due := n.ticks >= p.resendAt
-	if p.state == tracker.StateReplicate && (c.GetIndex() > p.match || p.sent > p.match && due) {
+	if p.state == tracker.StateReplicate && p.sent < c.GetIndex() {
 		p.state = tracker.StateProbe
 	}
 	switch {
-	case p.state == tracker.StateSnapshot:
-	case c.GetType() == raftpb.MsgSnap:
-		if due && p.match < c.GetIndex() && n.isActive(p) {
-			n.sendSnapshot(p)
-		}
-	case p.state == tracker.StateProbe && due:
+	case p.state == tracker.StateReplicate:
+		n.sendEntries(p)
+	case p.state == tracker.StateSnapshot || n.ticks < p.probeAt:
+	case c.GetType() == raftpb.MsgApp:
 		n.sendAppend(p, max(c.GetIndex(), p.match), nil)
-		p.resendAt = n.ticks + n.config.HeartbeatTick
-	case p.state == tracker.StateReplicate && p.sent <= p.match && lastIndex(c.Message) > p.match:
-		n.sendAppend(p, p.match, c.GetEntries()[p.match-c.GetIndex():])
-		p.resendAt = n.ticks + n.config.ElectionTick
-	case p.state == tracker.StateReplicate && len(c.GetEntries()) == 0:
-		p.respond(nil) // the library has nothing to learn
+		p.probeAt = n.ticks + n.config.HeartbeatTick
+	case p.match < c.GetIndex() && n.isActive(p):
+		n.sendSnapshot(p)
 	}
 	n.acknowledge(p)
+	if p.state == tracker.StateReplicate && c.last == c.GetIndex() {
+		p.respond(nil) // the library has nothing to learn
+	}
+}
+
+// sendEntries sends the entries of the library's call that were not sent yet. If earlier ones stay
+// unacknowledged, it sends an empty append, which the follower rejects if they were lost.
+func (n *member) sendEntries(p *peer) {
+	if p.sent > p.match && n.ticks >= p.probeAt {
+		n.sendAppend(p, p.sent, nil)
+	}
+	if p.sent == p.match || n.ticks >= p.probeAt {
+		p.probeAt = n.ticks + n.config.ElectionTick
+	}
+	if p.sent >= p.call.last {
+		return
+	}
+	window := n.journal.between(p.match, p.call.last, n.config.MaxInflightBytes)
+	for end := p.match + uint64(len(window)); p.sent < end; {
+		n.sendAppend(p, p.sent, n.journal.between(p.sent, end, n.config.MaxSizePerMsg))
+	}
 }
 
 // isIdle reports whether a leader has nothing to send or to commit before the next tick.
@@ -95,7 +110,7 @@ func (n *member) isIdle() bool {
 	return n.isLeader() && n.commit == n.journal.last() && !slices.ContainsFunc(n.peers, isBusy)
 }
 
-// sendAppend sends the entries of the library's call that follow an index.
+// sendAppend sends entries that follow an index, with the commit index of the library's call.
 func (n *member) sendAppend(p *peer, after uint64, entries []*raftpb.Entry) {
 	if after < n.journal.base() {
 		return // the call is older than the last compaction
@@ -144,18 +159,21 @@ func (n *member) announceCommit() {
 func (n *member) onAppendResponse(p *peer, m *raftpb.Message) {
 	p.heardAt = n.ticks
 	index := m.GetIndex()
-	if m.GetReject() {
-		if p.waitsFor(raftpb.MsgApp) && p.call.GetIndex() == index && index > p.match {
-			p.resendAt = 0
-			p.respond(m)
+	switch {
+	case !m.GetReject():
+		if index >= p.sent {
+			p.state = tracker.StateReplicate
 		}
-		return
+		p.match = max(p.match, index)
+		p.sent = max(p.sent, p.match)
+		n.acknowledge(p)
+	case index <= p.match: // a late response
+	case p.state == tracker.StateReplicate:
+		p.state, p.probeAt = tracker.StateProbe, 0
+	case p.waitsFor(raftpb.MsgApp) && p.call.GetIndex() == index:
+		p.probeAt = 0
+		p.respond(m)
 	}
-	p.match = max(p.match, index)
-	if index >= p.sent {
-		p.state, p.resendAt = tracker.StateReplicate, 0
-	}
-	n.acknowledge(p)
 }
 
 func (n *member) isActive(p *peer) bool { return n.ticks-p.heardAt <= n.config.ElectionTick }
@@ -163,12 +181,12 @@ func (n *member) isActive(p *peer) bool { return n.ticks-p.heardAt <= n.config.E
 // ReportUnreachable makes a leader find out what the peer has, before it sends more.
 func (n *member) ReportUnreachable(id uint64) {
 	if p := n.peer(id); p != nil && p.state == tracker.StateReplicate {
-		p.state, p.resendAt = tracker.StateProbe, 0
+		p.state, p.probeAt = tracker.StateProbe, 0
 	}
 }
 
-// ReportSnapshot ends the transfer of a snapshot. A follower that has received it gets some time to
-// acknowledge it.
+// ReportSnapshot ends the transfer of a snapshot. One that has arrived is then in flight like an
+// append, and is sent again only if the follower turns out to lack it.
 func (n *member) ReportSnapshot(id uint64, status raft.SnapshotStatus) {
 	p := n.peer(id)
 	if p == nil || p.state != tracker.StateSnapshot {
@@ -176,7 +194,7 @@ func (n *member) ReportSnapshot(id uint64, status raft.SnapshotStatus) {
 	}
 	p.state = tracker.StateProbe
 	if status == raft.SnapshotFinish {
-		p.resendAt = n.ticks + quorumElections*n.config.ElectionTick
+		p.state, p.probeAt = tracker.StateReplicate, n.ticks+n.config.ElectionTick
 	}
 }
 

@@ -1,6 +1,7 @@
 package raftcore
 
 import (
+	"runtime"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -117,10 +118,10 @@ func TestGuardUnboundedAppend(t *testing.T) {
 			require.NoError(t, n.propose(strings.Repeat("a", 200)))
 		}
 		n.pass(election / 2)
-		require.Len(t, n.takeOne(raftpb.MsgApp, 2).Entries, 1)
+		require.Len(t, n.take(raftpb.MsgApp, 2), 2, "one entry fills a message, and two the window")
 		n.receive(`type:MsgAppResp from:2 term:2 index:3`)
 		n.pass(round)
-		require.Len(t, n.applied, 1, "only what was sent is acknowledged")
+		require.Len(t, n.applied, 1, "the library learns of only that entry")
 		require.Len(t, n.takeOne(raftpb.MsgApp, 2).Entries, 1)
 	})
 }
@@ -155,5 +156,19 @@ func TestGuardNoOpRace(t *testing.T) {
 		n.receive(`type:MsgAppResp from:2 term:2 index:2`)
 		require.Len(t, n.applied, 1)
 		require.NotEmpty(t, n.applied[0])
+	})
+}
+
+func TestGuardFullEncoding(t *testing.T) {
+	withNode(t, func(t *testing.T, n *testNode) {
+		const size = 8 << 20
+		n.lead()
+		require.NoError(t, n.propose(strings.Repeat("a", size)))
+		require.NoError(t, n.log.Compact(2))
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		n.settle()
+		runtime.ReadMemStats(&after)
+		require.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(size))
 	})
 }

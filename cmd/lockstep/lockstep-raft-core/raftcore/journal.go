@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// journal has the same entries as the library's log, with their indexes. The two share the data.
+// journal has the same entries as the library's log, with their indexes and complete data.
 //
 // Guard journal: the library calls its Persister without indexes and after it has released its
 // lock, and does not call it before every reply that needs a sync. So no Persister can be correct.
@@ -170,7 +170,7 @@ func (p persister[E]) ReadRaftState() ([]byte, error) {
 	var entry []byte
 	for _, e := range j.between(j.base(), j.last(), math.MaxUint64) {
 		entry = appendNumber(entry[:0], fieldEntryTerm, e.GetTerm())
-		entry = appendBytes(entry, fieldEntryData, e.GetData())
+		entry = appendBytes(entry, fieldEntryData, commandOf(e.GetData()))
 		state = appendBytes(state, fieldEntry, entry)
 	}
 	return state, nil

@@ -21,6 +21,7 @@ type leadership struct {
 	reads   []read // oldest first; at most readsMax
 
 	transferee uint64 // not raft.None once it has resigned
+	resignedAt int    // in ticks
 }
 
 // becomeLeader begins a term with an empty batch, whose commit also commits all earlier entries.
@@ -54,7 +55,7 @@ func (n *member) submit(entries []*raftpb.Entry) error {
 	var added []*raftpb.Entry
 	for _, e := range entries {
 		data := bytes.Clone(e.GetData()) // the node reuses its buffer
-		r := n.library.Submit(data)
+		r := n.library.Submit(commandOf(data))
 		if !r.IsLeader {
 			break
 		}
@@ -91,8 +92,13 @@ func (n *member) acknowledge(p *peer) {
 // wait, and followers that still hear it would elect no other.
 func (n *member) Tick() {
 	n.ticks++
-	responsive := func(p *peer) bool { return n.ticks-p.heardAt <= quorumElections*n.config.ElectionTick }
+	ticksMax := quorumElections * n.config.ElectionTick
+	responsive := func(p *peer) bool { return n.ticks-p.heardAt <= ticksMax }
 	if n.isLeader() && !n.isQuorum(responsive) {
+		n.stepDown(n.term + 1)
+	}
+	// Appends can keep the followers of a resigned leader from campaigning.
+	if l := &n.leadership; l.transferee != raft.None && n.ticks-l.resignedAt > ticksMax {
 		n.stepDown(n.term + 1)
 	}
 }
@@ -101,7 +107,7 @@ func (n *member) Tick() {
 // successor. So the leader ends its heartbeats, and the followers elect one after their timeout.
 func (n *member) TransferLeader(to uint64) {
 	if n.isLeader() {
-		n.leadership.transferee = to
+		n.leadership.transferee, n.leadership.resignedAt = to, n.ticks
 	}
 }
 

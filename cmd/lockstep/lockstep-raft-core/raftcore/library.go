@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/shrtyk/raft-core/api"
 	core "github.com/shrtyk/raft-core/raft"
 	"go.etcd.io/raft/v3"
@@ -83,6 +84,12 @@ func (l *library) watchDeliveries(deliveries <-chan *api.ApplyMessage) {
 // position returns the library's number for a node, and for raft.None its number for no node.
 func (l *library) position(id uint64) int64 { return int64(slices.Index(l.voters, id)) }
 
+// commandOf returns what the library's log holds of an entry: the start, with the batch's id.
+//
+// Guard full-encoding: the library encodes its entire log under its lock, at each compaction and
+// election. With large values that would take longer than an election timeout.
+func commandOf(data []byte) []byte { return data[:min(len(data), kv.BatchHeaderBytesMax)] }
+
 // reply is the library's answer to a peer's message. Once it has stopped, all fields are zero.
 type reply struct {
 	term     uint64
@@ -105,7 +112,7 @@ func (l *library) appendEntries(m *raftpb.Message) reply {
 	q.PrevLogIndex, q.PrevLogTerm = int64(m.GetIndex()), int64(m.GetLogTerm())
 	for _, e := range m.GetEntries() {
 		entry := appendNew(&q.Entries)
-		entry.Term, entry.Cmd = int64(e.GetTerm()), e.GetData()
+		entry.Term, entry.Cmd = int64(e.GetTerm()), commandOf(e.GetData())
 	}
 	// Guard uncompared-commit: the library would also commit its entries after the message's.
 	q.LeaderCommitIndex = int64(min(m.GetCommit(), lastIndex(m)))

@@ -66,7 +66,7 @@ func (n *testNode) start() (err error) {
 	n.Raft, err = engine.NewStarter(runtime).Start(&raft.Config{
 		ID: 1, ElectionTick: int(election / tick), HeartbeatTick: 1, Storage: n.log,
 		Applied: snapshot.GetMetadata().GetIndex(), MaxSizePerMsg: 100, MaxCommittedSizePerReady: 100,
-		MaxUncommittedEntriesSize: 1000,
+		MaxUncommittedEntriesSize: 1000, MaxInflightBytes: 500,
 	})
 	return err
 }
@@ -235,6 +235,9 @@ func TestALostAppendIsSentAgain(t *testing.T) {
 		require.Len(t, n.takeOne(raftpb.MsgApp, 2).Entries, 1)
 		n.pass(election)
 		require.Empty(t, n.take(raftpb.MsgApp, 2)[0].Entries, "a probe comes first")
+		n.receive(`type:MsgAppResp from:2 term:2 index:3 reject:true rejectHint:3`)
+		n.pass(round)
+		require.EqualValues(t, 2, n.take(raftpb.MsgApp, 2)[0].GetIndex())
 		n.receive(`type:MsgAppResp from:2 term:2 index:2`)
 		n.pass(round)
 		require.Len(t, n.takeOne(raftpb.MsgApp, 2).Entries, 1)
@@ -267,5 +270,29 @@ func TestAResignedLeaderCommitsItsEntriesButSendsNoHeartbeat(t *testing.T) {
 		n.pass(election)
 		require.Equal(t, []string{"a"}, n.applied)
 		require.Empty(t, n.take(raftpb.MsgHeartbeat, 2))
+
+		n.receive(`type:MsgAppResp from:2 term:2 index:3`)
+		n.pass(election + 2*tick)
+		require.Equal(t, raft.StateFollower, n.BasicStatus().RaftState, "although a quorum responds")
+	})
+}
+
+func TestASnapshotIsSentAgainOnlyIfTheFollowerLacksIt(t *testing.T) {
+	withNode(t, func(t *testing.T, n *testNode) {
+		snapshotWithoutThird(t, n)
+		require.NoError(t, n.log.Compact(5))
+		n.pass(tick)
+		n.takeOne(raftpb.MsgSnap, 3)
+		n.ReportSnapshot(3, raft.SnapshotFinish)
+		for range 10 {
+			n.pass(election)
+			n.receive(`type:MsgHeartbeatResp from:3 term:2`)
+		}
+		require.Empty(t, n.take(raftpb.MsgSnap, 3))
+		n.pass(election + tick)
+		require.EqualValues(t, 5, n.take(raftpb.MsgApp, 3)[0].GetIndex())
+		n.receive(`type:MsgAppResp from:3 term:2 index:5 reject:true rejectHint:3`)
+		n.pass(round)
+		n.takeOne(raftpb.MsgSnap, 3)
 	})
 }

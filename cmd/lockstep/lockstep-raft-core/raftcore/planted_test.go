@@ -20,7 +20,7 @@ func TestPlantedBugsFailTheTestsOfTheirGuards(t *testing.T) {
 	short.Skip(t, "compiles mutants")
 	planted, err := bugs.Find([]string{
 		"journal", "stale-read", "unsynced-leader", "uncompared-commit", "mislabelled-snapshot", "half-quorum",
-		"unbounded-append", "backward-hint", "no-tail", "no-quorum-check", "no-op-race",
+		"unbounded-append", "backward-hint", "no-tail", "no-quorum-check", "no-op-race", "full-encoding",
 	})
 	require.NoError(t, err)
 	for _, b := range planted {

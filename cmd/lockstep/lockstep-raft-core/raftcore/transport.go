@@ -8,15 +8,13 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// appendEntriesMax bounds the entries in one append, in addition to raft.Config.MaxSizePerMsg.
-const appendEntriesMax = 1024
-
 // errNoResponse fails a call. To the library that is a lost message, and it calls again.
 var errNoResponse = errors.New("no response")
 
 // call is a request of the library to a peer. One of its goroutines waits for the response.
 type call struct {
-	*raftpb.Message                      // MsgVote, MsgApp, or MsgSnap with only an index
+	*raftpb.Message                      // MsgVote, or MsgApp or MsgSnap without data
+	last            uint64               // the index of the last entry that a MsgApp offers
 	response        chan *raftpb.Message // capacity 1; nil means that there is none
 }
 
@@ -50,10 +48,10 @@ func (t transport[_, _, _, _, Q, R]) SendInstallSnapshot(ctx context.Context, to
 
 func (l *library) sendVote(ctx context.Context, to int, request, reply any) error {
 	q, r := typed(l.RequestVote, request, reply)
-	response, err := l.exchange(ctx, to, &raftpb.Message{
+	response, err := l.exchange(ctx, to, &call{Message: &raftpb.Message{
 		Type: raftpb.MsgVote.Enum(), Term: new(uint64(q.Term)),
 		Index: new(uint64(q.LastLogIndex)), LogTerm: new(uint64(q.LastLogTerm)),
-	})
+	}})
 	if err != nil {
 		return err
 	}
@@ -67,16 +65,7 @@ func (l *library) sendAppend(ctx context.Context, to int, request, reply any) er
 		Type: raftpb.MsgApp.Enum(), Term: new(uint64(q.Term)), Commit: new(uint64(q.LeaderCommitIndex)),
 		Index: new(uint64(q.PrevLogIndex)), LogTerm: new(uint64(q.PrevLogTerm)),
 	}
-	// Guard unbounded-append: the request has all entries that the follower lacks.
-	bytes := uint64(0)
-	for _, e := range q.Entries[:min(len(q.Entries), appendEntriesMax)] {
-		bytes += uint64(len(e.Cmd))
-		if bytes > l.config.MaxSizePerMsg && len(m.Entries) > 0 {
-			break
-		}
-		m.Entries = append(m.Entries, newEntry(lastIndex(m)+1, uint64(e.Term), e.Cmd))
-	}
-	response, err := l.exchange(ctx, to, m)
+	response, err := l.exchange(ctx, to, &call{Message: m, last: m.GetIndex() + uint64(len(q.Entries))})
 	if err != nil {
 		return err
 	}
@@ -97,17 +86,17 @@ func (l *library) sendAppend(ctx context.Context, to int, request, reply any) er
 func (l *library) sendSnapshot(ctx context.Context, to int, request, reply any) error {
 	q, r := typed(l.InstallSnapshot, request, reply)
 	r.Term = q.Term
-	_, err := l.exchange(ctx, to, &raftpb.Message{
+	_, err := l.exchange(ctx, to, &call{Message: &raftpb.Message{
 		Type: raftpb.MsgSnap.Enum(), Term: new(uint64(q.Term)), Index: new(uint64(q.LastIncludedIndex)),
-	})
+	}})
 	return err
 }
 
 // exchange passes a call to the event loop, and waits for a response of the same term. The library
 // learns of later terms through advanceTerm.
-func (l *library) exchange(ctx context.Context, to int, m *raftpb.Message) (*raftpb.Message, error) {
-	m.From, m.To = new(l.config.ID), new(l.voters[to])
-	c := &call{Message: m, response: make(chan *raftpb.Message, 1)}
+func (l *library) exchange(ctx context.Context, to int, c *call) (*raftpb.Message, error) {
+	c.From, c.To = new(l.config.ID), new(l.voters[to])
+	c.response = make(chan *raftpb.Message, 1)
 	select {
 	case l.calls <- c:
 		l.runtime.Wake()

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	healthpb "google.golang.org/grpc/health/grpc_health_v1"
+
+	"github.com/lockstepdb/lockstep/internal/engine"
 )
 
 //go:embed requests.txt
@@ -80,6 +82,9 @@ func (c *Clients) runRequests(ctx context.Context) {
 
 func (c *Clients) checkResponse(r request, response *http.Response, body string) {
 	c.checkNoSecret("the response to "+r.line, fmt.Sprint(response.Header, body))
+	if err := engine.Linked().Require(engine.MemberChanges); err != nil && strings.Contains(body, err.Error()) {
+		r.statuses = []int{http.StatusBadRequest}
+	}
 	temporary := slices.Contains([]int{307, 408, 429, 503, 504, 507}, response.StatusCode) ||
 		response.StatusCode == http.StatusInternalServerError && (body == "" || strings.Contains(body, "timed out"))
 	// A client that "stalls" pauses in the middle of its body may be told so.
