@@ -2,18 +2,18 @@ package admin
 
 import (
 	"context"
+	"errors"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
-	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/status"
 )
 
 // explainUnsupported returns the error of a call that needs a feature. If the nodes' engine lacks
 // it, the result says only that, since the usual advice to change the request would mislead.
 func explainUnsupported(ctx context.Context, cluster *client.Client, needs engine.Feature, err error) error {
-	if status.Code(err) != codes.FailedPrecondition {
+	if e, ok := errors.AsType[*client.RefusedError](err); !ok || e.Reason != outcome.ReasonMembership {
 		return err
 	}
 	s, _ := cluster.Status(ctx) // without one, the original error remains
