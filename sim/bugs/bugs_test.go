@@ -80,13 +80,14 @@ func root(t testing.TB) string {
 
 func TestNames(t *testing.T) {
 	seen := map[string]bool{}
-	for _, b := range slices.Concat(Bank(), HostBugs(), nodeBugs()) {
+	for _, b := range slices.Concat(Bank(), HostBugs(), nodeBugs(), raftCoreBugs()) {
 		require.False(t, seen[b.Name], "two bugs are called %s", b.Name)
 		seen[b.Name] = true
 	}
 	files, err := fs.Glob(bankFiles, "bank/*/*")
 	require.NoError(t, err)
-	require.Len(t, files, len(seen), "a directory of bugs is called host or nodes, or begins with a number")
+	require.Len(t, files, len(seen),
+		"a directory of bugs is called host, nodes or raft-core, or begins with a number")
 	for words, names := range requiredBugs {
 		for _, name := range names {
 			require.True(t, seen[name], "%s (%s) is not in the bank", name, words)

@@ -96,7 +96,7 @@ func (d disk[_]) save(write func() error) error {
 
 func failSave() error { return errDisk }
 
-// delaySave stands for a goroutine that is preempted before it reaches the storage.
+// delaySave imitates a goroutine that is preempted before it reaches the storage.
 func delaySave() error {
 	time.Sleep(500 * time.Millisecond)
 	return nil
