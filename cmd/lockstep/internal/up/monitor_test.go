@@ -196,6 +196,6 @@ func TestReportForPrograms(t *testing.T) {
 	r.printReady(p, 1)
 	lines := strings.Split(out.String(), "\n")
 	require.Equal(t,
-		`{"nodes":[{"id":1,"pid":5,"role":"leader","http":"127.0.0.1:8081","grpc":"127.0.0.1:9081","peer":"127.0.0.1:16801","admin":"127.0.0.1:16901","dir":"/data/node-1"}],"leader":1,"engine":"etcd-raft"}`, lines[0])
+		`{"nodes":[{"id":1,"pid":5,"role":"leader","http":"127.0.0.1:8081","grpc":"127.0.0.1:9081","peer":"127.0.0.1:16801","admin":"127.0.0.1:16901","dir":"/data/node-1"}],"engine":"etcd-raft","leader":1}`, lines[0])
 	require.Contains(t, lines[1], `"event":"leader"`)
 }

@@ -38,9 +38,9 @@ func (r *jsonReporter) printWaiting([]string) {}
 func (r *jsonReporter) printReady(p clusterPlan, leader uint64) {
 	r.printLine(struct {
 		Nodes  []plannedNode `json:"nodes"`
-		Leader uint64        `json:"leader"`
 		Engine string        `json:"engine"`
-	}{p.Nodes, leader, engine.Linked().Name})
+		Leader uint64        `json:"leader"` // scripts expect it last
+	}{p.Nodes, engine.Linked().Name, leader})
 	r.started = true
 	for _, e := range r.earlyEvents {
 		r.printLine(e)
