@@ -615,14 +615,26 @@ func (c *Cluster) Await(ctx context.Context, what string, fits func(map[int]driv
 			seen = all
 		}
 		if !wait.For(ctx, pollInterval) {
-			leads := "no leader"
-			if leader := LeaderOf(seen); leader > 0 {
-				leads = fmt.Sprintf("node %d leads", leader)
-			}
-			return fmt.Errorf("%s: not in time: %w; %d of %d nodes answer, %s",
-				what, ctx.Err(), len(seen), c.o.Nodes, leads)
+			return fmt.Errorf("%s: not in time: %w; %s", what, ctx.Err(), c.describeStates(seen))
 		}
 	}
+}
+
+// describeStates says which node leads and which are not ready, so that a user knows whose log to
+// read.
+func (c *Cluster) describeStates(all map[int]driver.State) string {
+	text := fmt.Sprintf("%d of %d nodes answer, ", len(all), c.o.Nodes)
+	leader := LeaderOf(all)
+	if leader == 0 {
+		return text + "no leader"
+	}
+	text += fmt.Sprintf("node %d leads", leader)
+	for slot := 1; slot <= c.o.Nodes; slot++ {
+		if !all[slot].Ready {
+			text += fmt.Sprintf(", node %d is not ready", slot)
+		}
+	}
+	return text
 }
 
 // AllReady reports whether every node serves and there is a leader.

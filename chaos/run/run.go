@@ -269,7 +269,9 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	watch, stop := context.WithCancel(context.Background())
 	defer r.monitors.Wait()
 	defer stop()
-	if err := r.startCoordination(ctx); err != nil {
+	coordinating, cancelCoordination := context.WithCancel(ctx)
+	defer cancelCoordination()
+	if err := r.startCoordination(coordinating); err != nil {
 		return err
 	}
 	r.setPhase("waiting for the clients")
@@ -295,15 +297,24 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	}
 	r.runNemesis(ctx)
 	r.setPhase("healing")
-	r.awaitHealed(ctx)
+	// If the cluster has not healed, the run can't pass, and each further check of liveness would
+	// only use up its timeout. The final reads still run, because they may show a lost write.
+	healed := r.awaitHealed(ctx)
 	if simulated {
 		simulation.StopClients()
 	}
 	r.result.Length = r.timeline.Now() // excludes the wait for outstanding operations
 	r.load.Stop()
 	r.result.Load, r.result.Timings = r.timeline.Summary(), r.load.Timings()
+	if !healed {
+		cancelCoordination()
+	}
 	r.finishCoordination()
 	if ctx.Err() == nil {
+		r.setPhase("verifying")
+		if healed {
+			r.awaitConverged(ctx)
+		}
 		r.finalReads(ctx)
 		stop()
 		r.monitors.Wait()
@@ -412,29 +423,34 @@ func (r *run) handleUnexpectedExit(c *cluster.Cluster, slot int, e cluster.Endin
 	_ = c.StartNode(slot) // a failed start is reported as a failure to recover
 }
 
-// awaitHealed waits until all nodes serve, and then lets the workload run for settleTime.
-func (r *run) awaitHealed(ctx context.Context) {
+// awaitHealed waits until all nodes serve, and then lets the workload run for settleTime. It
+// reports whether they served within healTimeout.
+func (r *run) awaitHealed(ctx context.Context) bool {
 	if ctx.Err() != nil {
-		return
+		return false
 	}
 	limit, cancel := context.WithTimeout(ctx, healTimeout)
 	defer cancel()
-	r.failLiveness(ctx, r.cluster.Await(limit, "after the last fault", r.cluster.AllReady))
+	err := r.cluster.Await(limit, "after the last fault", r.cluster.AllReady)
+	r.failLiveness(ctx, err)
 	wait.For(ctx, settleTime)
+	return err == nil
 }
 
-// finalReads waits until all nodes have applied the same Raft index, and then reads every key on
-// which the workload attempted a write.
-func (r *run) finalReads(ctx context.Context) {
-	r.setPhase("verifying")
+// awaitConverged waits until all nodes have applied the same Raft index.
+func (r *run) awaitConverged(ctx context.Context) {
 	limit, cancel := context.WithTimeout(ctx, verifyTimeout)
 	defer cancel()
-	err := r.cluster.Await(limit, "all nodes at one index", r.isConverged)
-	r.failLiveness(ctx, err)
+	r.failLiveness(ctx, r.cluster.Await(limit, "all nodes at one index", r.isConverged))
+}
+
+// finalReads reads every key on which the workload attempted a write.
+func (r *run) finalReads(ctx context.Context) {
 	if err := r.injector.VerifyMemberIDs(); err != nil {
 		r.fail("%v", err)
 	}
-	r.result.KeysRead, err = r.load.Verify(ctx)
+	read, err := r.load.Verify(ctx)
+	r.result.KeysRead = read
 	r.failLiveness(ctx, err)
 	if r.cluster.Foreign() {
 		limit, cancel := context.WithTimeout(ctx, verifyTimeout)
