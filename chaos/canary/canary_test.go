@@ -62,7 +62,8 @@ type canary struct {
 
 const notLinearizable = "the history is not linearizable"
 
-var lostWrite = canary{"acknowledged-before-written", notLinearizable, "crash-all", "10s"}
+// lostWrite does not depend on timing, so it can run next to other tests.
+var lostWrite = canary{"log-not-flushed", notLinearizable, "crash-all", "10s"}
 
 var canaries = []canary{
 	{"leader-reads-locally", notLinearizable, "pause,isolate", "20s"},
@@ -70,6 +71,8 @@ var canaries = []canary{
 	{"snapshot-not-restored", notLinearizable, "kill,stop", "60s"},
 	{"retry-applied-twice", notLinearizable, "crash,reset", "20s"},
 	lostWrite,
+	// This one loses only the last few writes, and on a busy machine often none.
+	{"acknowledged-before-written", notLinearizable, "crash-all", "10s"},
 	{"get-finds-empty-store", notLinearizable, "kill", "10s"},
 	{"future-watch-gets-old-changes", "watches: ", "crash,reset", "10s"},
 	{"time-counted-twice", "ended early", "stop,pause", "20s"},
