@@ -2,7 +2,7 @@ package engine
 
 import "fmt"
 
-// SwitchAdvice tells an operator how data gets from one engine to another.
+// SwitchAdvice explains how data gets from one engine to another.
 const SwitchAdvice = "to change the engine, take a backup and restore it as a new cluster with the other binary"
 
 // CheckCall is Require for an operator's call. Its error also says what to do instead.
@@ -17,7 +17,7 @@ func (e Engine) CheckCall(f Feature) error {
 	}
 }
 
-// LostNodeAdvice tells an operator what to do about a node that can't use its data directory.
+// LostNodeAdvice explains what to do about a node that can't use its data directory.
 func (e Engine) LostNodeAdvice(number uint64) string {
 	if e.Has(MemberChanges) {
 		return fmt.Sprintf("run `lockstep member replace %d`", number)
