@@ -26,7 +26,7 @@ import (
 // listedPackage is a package as `go list` reports it.
 type listedPackage struct {
 	ImportPath, Dir, Export string
-	GoFiles                 []string
+	GoFiles, Deps           []string
 }
 
 // checker type-checks edited packages against the compiled rest: a build of each would take
@@ -41,7 +41,7 @@ func newChecker(t *testing.T, dir string) *checker {
 	short.Skip(t, "compiles mutants")
 	t.Parallel()
 	out, err := runGo(t.Context(), dir, "list",
-		"-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles", "./cmd/lockstep")
+		"-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles,Deps", "./cmd/lockstep")
 	require.NoError(t, err)
 	c := &checker{fset: token.NewFileSet(), packages: map[string]listedPackage{}}
 	for d := json.NewDecoder(strings.NewReader(out)); ; {
@@ -70,22 +70,24 @@ func (c *checker) check(edited map[string]map[string]string) error {
 	return nil
 }
 
-// editedImporter imports edited packages from their sources, and others as they were compiled.
+// editedImporter imports edited packages from their sources, and others as they were compiled. A
+// package that depends on an edited one counts as edited: compiled, it has the unedited types.
 type editedImporter struct {
 	*checker
 	edited  map[string]map[string]string
 	checked map[string]*types.Package
 }
 
+func (e *editedImporter) isEdited(name string) bool { return e.edited[name] != nil }
+
 func (e *editedImporter) Import(name string) (*types.Package, error) {
 	if p := e.checked[name]; p != nil {
 		return p, nil
 	}
-	texts, ok := e.edited[name]
-	if !ok {
+	texts, listed := e.edited[name], e.packages[name]
+	if !e.isEdited(name) && !slices.ContainsFunc(listed.Deps, e.isEdited) {
 		return e.compiled.Import(name)
 	}
-	listed := e.packages[name]
 	var files []*ast.File
 	names := slices.AppendSeq(slices.Clone(listed.GoFiles), maps.Keys(texts))
 	slices.Sort(names)
@@ -167,11 +169,6 @@ func TestAllBugsMergeIntoOneBinary(t *testing.T) {
 	}
 	for file, text := range engine {
 		put(edited, raftModule, file, text)
-	}
-	for name := range c.packages { // what a compiled package imports would be another edition
-		if edited[name] == nil && (strings.HasPrefix(name, ownModule) || strings.HasPrefix(name, raftModule)) {
-			edited[name] = map[string]string{}
-		}
 	}
 	require.NoError(t, c.check(edited))
 }
