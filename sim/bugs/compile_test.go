@@ -170,6 +170,8 @@ func TestAllBugsMergeIntoOneBinary(t *testing.T) {
 	for file, text := range engine {
 		put(edited, raftModule, file, text)
 	}
+	// An empty file in the main package extends the check to every user of the edited packages.
+	put(edited, ownModule, "cmd/lockstep/empty.go", "package main")
 	require.NoError(t, c.check(edited))
 }
 
