@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/cespare/xxhash/v2"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 )
 
 // Kept is the saved result of a run. It includes the program's version, because a trace hash is
@@ -52,7 +53,7 @@ func (r *Recording) writeKept(report Report) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(r.Dir, LifeName), append(text, '\n'), 0o644)
+	return outfile.Write(filepath.Join(r.Dir, LifeName), append(text, '\n'))
 }
 
 // PlanHash returns the hash of a plan file.

@@ -7,9 +7,11 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"math"
 	"os"
 	"path/filepath"
 
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/report"
@@ -85,10 +87,13 @@ func (r *Recording) Run() (Report, error) {
 		result.Stopped = stopped
 		return result, nil
 	}
-	if err := r.prepare(); err != nil {
+	if err := os.MkdirAll(r.Dir, 0o755); err != nil {
 		return Report{}, err
 	}
-	f, err := os.Create(filepath.Join(r.Dir, TraceName))
+	// The directory is not locked during the run, which may wait for the reader of r.Trace.
+	unlock := outfile.LockDir(r.Dir)
+	f, err := r.prepare()
+	unlock()
 	if err != nil {
 		return Report{}, err
 	}
@@ -100,7 +105,12 @@ func (r *Recording) Run() (Report, error) {
 	var events timeline.Collector
 	o.Events = events.Add
 	result, h := r.Simulator.simulate(r.Plan, o)
-	if result.Stopped = stopped; stopped && result.Failure == nil {
+	result.Stopped = stopped
+	defer outfile.LockDir(r.Dir)()
+	if err := r.reclaim(t); err != nil {
+		return result, errors.Join(err, t.close())
+	}
+	if stopped && result.Failure == nil {
 		return result, t.close()
 	}
 	if result.Failure != nil && result.Failure.Kind == Panic {
@@ -110,31 +120,52 @@ func (r *Recording) Run() (Report, error) {
 	return result, errors.Join(err, t.close(), r.writeKept(result), r.writeReports(h, &result, &events))
 }
 
-// prepare creates the directory, removes the files of an earlier run, and writes the plan.
-func (r *Recording) prepare() error {
+// prepare creates the directory, removes the files of an earlier run, and writes the plan. It
+// returns the empty trace.
+func (r *Recording) prepare() (*os.File, error) {
 	if err := os.MkdirAll(r.Dir, 0o755); err != nil {
-		return err
+		return nil, err
 	}
 	for _, name := range []string{
 		LifeName, TraceName, HistoryName, PageName, LanesName, MomentName, RelatedName, StackName,
 	} {
 		if err := os.Remove(filepath.Join(r.Dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
+			return nil, err
 		}
 	}
 	if err := os.RemoveAll(filepath.Join(r.Dir, AgainName)); err != nil {
-		return err
+		return nil, err
 	}
 	if len(r.File) == 0 {
 		var err error
 		if r.File, err = plan.Encode(r.Plan); err != nil {
-			return err
+			return nil, err
 		}
 		if r.Note != "" {
 			r.File = append([]byte("# "+firstLine(r.Note)+"\n"), r.File...)
 		}
 	}
-	return os.WriteFile(filepath.Join(r.Dir, PlanName), r.File, 0o644)
+	if err := outfile.Write(filepath.Join(r.Dir, PlanName), r.File); err != nil {
+		return nil, err
+	}
+	return os.Create(filepath.Join(r.Dir, TraceName))
+}
+
+// reclaim writes the plan and the trace again if another run has used the directory meanwhile. All
+// files then belong to the run that finishes last.
+func (r *Recording) reclaim(t *traceFile) error {
+	old := t.file
+	written, _ := old.Stat()
+	if found, err := os.Stat(old.Name()); err == nil && os.SameFile(written, found) {
+		return nil
+	}
+	f, err := r.prepare()
+	if err != nil {
+		return err
+	}
+	t.file = f
+	_, err = io.Copy(f, io.NewSectionReader(old, 0, math.MaxInt64))
+	return errors.Join(err, old.Close())
 }
 
 // writeReports writes the history, the linearizability report and the timeline. A run that panicked
@@ -169,7 +200,7 @@ func (r *Recording) writeHistory(h *history.History, in *timeline.Input) error {
 	if err := history.Write(&b, h); err != nil {
 		return err
 	}
-	if err := os.WriteFile(filepath.Join(r.Dir, HistoryName), b.Bytes(), 0o644); err != nil {
+	if err := outfile.Write(filepath.Join(r.Dir, HistoryName), b.Bytes()); err != nil {
 		return err
 	}
 	h.Origin.File = HistoryName
@@ -186,12 +217,12 @@ func (r *Recording) writeFile(name string, write func(io.Writer) error) error {
 	if err := write(&b); err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(r.Dir, name), b.Bytes(), 0o644)
+	return outfile.Write(filepath.Join(r.Dir, name), b.Bytes())
 }
 
 func writeStack(dir string, f *Failure) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(dir, StackName), []byte(f.Detail), 0o644)
+	return outfile.Write(filepath.Join(dir, StackName), []byte(f.Detail))
 }

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -119,7 +120,9 @@ func TestWhatAFolderHoldsIsNotReplaced(t *testing.T) {
 		dir := filepath.Join(t.TempDir(), "7")
 		require.NoError(t, os.Mkdir(dir, 0o755))
 		r := &Recording{Plan: drawn(t, 4), File: []byte("plan"), Dir: dir, Version: "v1"}
-		require.NoError(t, r.prepare())
+		trace, err := r.prepare()
+		require.NoError(t, err)
+		require.NoError(t, trace.Close())
 		require.NoError(t, r.writeKept(c.report))
 		free, another, err := Folder(dir, []byte(c.file), c.version)
 		require.NoError(t, err)
@@ -217,4 +220,24 @@ func TestATraceIsCutOff(t *testing.T) {
 	text, err := os.ReadFile(f.Name())
 	require.NoError(t, err)
 	require.Equal(t, "12345\n678\n"+truncationNotice, string(text))
+}
+
+func TestOverlappingRunsLeaveTheFilesOfTheLastToFinish(t *testing.T) {
+	dir := t.TempDir()
+	var trace bytes.Buffer
+	first := Recording{Plan: drawn(t, 4), Dir: dir, Trace: &trace}
+	second := Recording{Plan: drawn(t, 5), Dir: dir, Until: 1}
+	first.Stop = sync.OnceValue(func() bool {
+		_, err := second.Run()
+		return err != nil
+	})
+	report, err := first.Run()
+	require.NoError(t, err)
+	require.False(t, report.Stopped)
+	require.NotEmpty(t, second.File, "the second run has started")
+	for name, want := range map[string][]byte{PlanName: first.File, TraceName: trace.Bytes()} {
+		text, err := os.ReadFile(filepath.Join(dir, name))
+		require.NoError(t, err)
+		require.True(t, bytes.Equal(want, text), name)
+	}
 }

@@ -22,6 +22,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/overlay"
@@ -70,15 +71,19 @@ func run(ctx context.Context, args []string) error {
 	if err := c.parse(args, os.Stdout); err != nil {
 		return err
 	}
-	summaryFile := os.Stdout
 	var err error
 	if c.json == "-" {
 		c.out = os.Stderr
 	} else if c.json != "" {
-		if summaryFile, err = os.Create(c.json); err != nil {
+		// The file is tried now, and stays open so that the reader of a pipe waits for the summary.
+		f, err := os.Create(c.json)
+		if err == nil {
+			c.json, err = filepath.Abs(c.json) // enterRoot changes the directory
+		}
+		if err != nil {
 			return exit.Wrap(exit.Usage, "pass --json a file that can be written, or -", err)
 		}
-		defer summaryFile.Close()
+		defer f.Close()
 	}
 	if err := enterRoot(); err != nil {
 		return err
@@ -98,9 +103,13 @@ func run(ctx context.Context, args []string) error {
 	}
 	if c.json != "" {
 		c.summary.Passed = err == nil
-		encoder := json.NewEncoder(summaryFile)
-		encoder.SetIndent("", "  ")
-		if writeErr := encoder.Encode(&c.summary); writeErr != nil {
+		text, writeErr := json.MarshalIndent(&c.summary, "", "  ")
+		if writeErr == nil && c.json == "-" {
+			_, writeErr = fmt.Printf("%s\n", text)
+		} else if writeErr == nil {
+			writeErr = outfile.Write(c.json, append(text, '\n'))
+		}
+		if writeErr != nil {
 			return writeErr
 		}
 	}

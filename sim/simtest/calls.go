@@ -2,13 +2,13 @@ package simtest
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/sim"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/internal/usercode"
@@ -108,5 +108,5 @@ func (f *Failure) relate(lines []line) error {
 		gap := fmt.Sprintf("(%d more in %s)", more, fleet.RelatedName)
 		f.related = slices.Concat(all[:relatedShown/2], []string{gap}, all[relatedShown/2+more:])
 	}
-	return os.WriteFile(filepath.Join(f.Dir, fleet.RelatedName), []byte(strings.Join(all, "\n")+"\n"), 0o644)
+	return outfile.Write(filepath.Join(f.Dir, fleet.RelatedName), []byte(strings.Join(all, "\n")+"\n"))
 }

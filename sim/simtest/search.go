@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/lockstepdb/lockstep/sim"
 	"github.com/lockstepdb/lockstep/sim/fleet"
@@ -325,7 +326,7 @@ func (s *search) savePlan(p *plan.Plan, dir string, cause *fleet.Failure) (*Fail
 	}
 	text, err := s.encode(p, dir)
 	if err == nil {
-		err = cmp.Or(os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, fleet.PlanName), text, 0o644))
+		err = cmp.Or(os.MkdirAll(dir, 0o755), outfile.Write(filepath.Join(dir, fleet.PlanName), text))
 	}
 	if err != nil {
 		return nil, notSaved(p, cause, err)

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 )
 
 // ProblemName is the file, in a tool's output directory, that holds a Problem as JSON. It exists
@@ -28,7 +29,7 @@ func Track(base string) (finish func(page string, err error)) {
 	write := func(p Problem) {
 		text, _ := json.Marshal(p)
 		_ = os.MkdirAll(base, 0o755)
-		_ = os.WriteFile(name, text, 0o644)
+		_ = outfile.Write(name, text)
 	}
 	write(Problem{Verdict: "unfinished", Why: "the run was killed, or is still running"})
 	return func(page string, err error) {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 )
 
 // lastLinkName is the name of the symbolic link to the newest run's directory.
@@ -46,6 +47,7 @@ func New(base, parents string, errs io.Writer) (string, error) {
 		}
 		name = timestamp + "-" + strconv.Itoa(i)
 	}
+	defer outfile.LockDir(base)()
 	link := filepath.Join(base, lastLinkName)
 	if err := os.Remove(link); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", err

@@ -10,7 +10,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
-	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
@@ -157,7 +156,7 @@ func runBackup(c *cobra.Command, file, dir string, options []client.ReadOption) 
 			return errors.Join(err, f.Close())
 		default:
 			err = retryBackup(ctx, log, func() (again bool, err error) {
-				saved, err = saveBackupFile(vfs.OS(), file, attempt)
+				saved, err = saveBackupFile(file, attempt)
 				return true, err
 			})
 		}

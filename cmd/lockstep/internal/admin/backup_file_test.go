@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"errors"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -37,10 +36,10 @@ func validBackup(t *testing.T) []byte {
 	return append(all, r.Raw()...)
 }
 
-// Only a complete backup gets its final name, and the rename is durable.
+// Only a complete backup gets its final name.
 func TestSaveKeepsOnlyWholeBackups(t *testing.T) {
-	fsys, file := vfs.NewMem(), validBackup(t)
-	require.NoError(t, fsys.MkdirAll("/b"))
+	dir, file := t.TempDir(), validBackup(t)
+	name := filepath.Join(dir, "x")
 	sending := func(b []byte, err error) func(io.Writer) error {
 		return func(w io.Writer) error {
 			_, writeErr := w.Write(b)
@@ -48,28 +47,60 @@ func TestSaveKeepsOnlyWholeBackups(t *testing.T) {
 		}
 	}
 	nothing := func(why string) {
-		names, err := fsys.List("/b")
+		names, err := os.ReadDir(dir)
 		require.NoError(t, err)
 		require.Empty(t, names, why)
 	}
 	broken := errors.New("the connection broke")
-	_, err := saveBackupFile(fsys, "/b/x", sending(file[:20], broken))
+	_, err := saveBackupFile(name, sending(file[:20], broken))
 	require.ErrorIs(t, err, broken)
 	nothing("it broke")
-	_, err = saveBackupFile(fsys, "/b/x", sending(file[:len(file)-1], nil))
+	_, err = saveBackupFile(name, sending(file[:len(file)-1], nil))
 	require.Equal(t, exit.BadData, exit.CodeOf(err))
 	nothing("it lacks its end")
 
-	saved, err := saveBackupFile(fsys, "/b/x", sending(file, nil))
+	saved, err := saveBackupFile(name, sending(file, nil))
 	require.NoError(t, err)
-	require.Equal(t, backupResult{File: "/b/x", Bytes: int64(len(file)), Index: 7}, saved)
-	after := fsys.Crash(func(int) int { return 0 })
-	_, err = storage.OpenBackup(after, "/b/x")
+	require.Equal(t, backupResult{File: name, Bytes: int64(len(file)), Index: 7}, saved)
+	_, err = verifyBackup(vfs.OS(), name)
 	require.NoError(t, err)
-	_, err = saveBackupFile(after, "/b/x", sending(file, nil))
+	_, err = saveBackupFile(name, sending(file, nil))
 	require.ErrorContains(t, err, "exists already")
-	_, err = storage.OpenBackup(after, "/b/x.part")
-	require.ErrorIs(t, err, fs.ErrNotExist)
+}
+
+func TestOverlappingBackupsLeaveOneCompleteFile(t *testing.T) {
+	file := validBackup(t)
+	for _, secondErr := range []error{nil, errors.New("canceled")} {
+		name := filepath.Join(t.TempDir(), "x")
+		// start returns once half of a backup is written.
+		start := func() (finish func(error) error) {
+			turn := make(chan error)
+			go func() {
+				_, err := saveBackupFile(name, func(w io.Writer) error {
+					_, err := w.Write(file[:20])
+					turn <- err
+					if err := <-turn; err != nil {
+						return err
+					}
+					_, err = w.Write(file[20:])
+					return err
+				})
+				turn <- err
+			}()
+			require.NoError(t, <-turn)
+			return func(err error) error {
+				turn <- err
+				return <-turn
+			}
+		}
+		first, second := start(), start()
+		require.NoError(t, first(nil))
+		require.Regexp(t, "exists already|canceled", second(secondErr))
+		_, err := verifyBackup(vfs.OS(), name)
+		require.NoError(t, err)
+		all, _ := filepath.Glob(name + "*")
+		require.Len(t, all, 1)
+	}
 }
 
 func TestThroughPipes(t *testing.T) {

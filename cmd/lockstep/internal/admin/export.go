@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"errors"
 	"os"
 	"runtime/debug"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/etcddb"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/spf13/cobra"
 )
@@ -34,8 +34,7 @@ as compacted, so that every client lists its keys again. Leases start with their
 after a restart of etcd. Sessions, request keys and limits are not exported. A warning names each
 flag of etcd whose default is too small for the data.
 
-The command writes FILE.part, and renames it to FILE when it is complete. An existing FILE is
-never overwritten.`,
+FILE appears only when it is complete. An existing file is never overwritten.`,
 		Example: `  lockstep export etcd monday.lockstep monday.db
   lockstep backup - | lockstep export etcd - now.db`,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -75,44 +74,18 @@ func exportEtcd(c *cobra.Command, backup, name string) (report etcddb.ExportRepo
 	if isEtcdFile(in) {
 		return report, exit.New(exit.BadData, backupHint, "%s is a file of etcd already", backup)
 	}
-	if part, err := os.Stat(name + partSuffix); err == nil {
-		if same, err := os.Stat(backup); err == nil && os.SameFile(part, same) {
-			return report, cli.Usagef(c, "the name %s is needed for a moment: name another FILE", name+partSuffix)
-		}
-	}
 	if os.Getenv("GOGC") == "" {
 		defer debug.SetGCPercent(debug.SetGCPercent(exportGCPercent))
 	}
 	meter := newByteProgress(c.ErrOrStderr())
 	defer meter.Clear()
-	err = createAtomically(fsys.FS, name, func(part string) error {
-		out, err := os.OpenFile(part, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600)
-		if err != nil {
-			return exit.Wrap(exit.Failure, "name a file in a directory that exists and can be written", err)
-		}
+	err = outfile.Create(name, func(out *os.File) error {
 		m, err := host.LoadBackup(openedFS{fsys, backup, in}, backup, meter.update)
 		if err == nil {
 			report, err = etcddb.Export(out, m, meter.update)
 		}
-		if err == nil {
-			err = requireUnreplaced(out)
-		}
-		return errors.Join(err, out.Close())
+		return err
 	})
 	report.File = name
 	return report, err
-}
-
-// requireUnreplaced returns an error if the name of f is now that of another file. A second export
-// to the same FILE replaces the temporary file, and its incomplete one must not be renamed.
-func requireUnreplaced(f *os.File) error {
-	written, err := f.Stat()
-	if err != nil {
-		return err
-	}
-	if found, err := os.Stat(f.Name()); err != nil || !os.SameFile(written, found) {
-		return exit.New(exit.Failure, "run one export at a time, or name another file",
-			"%s was replaced or removed while it was written", f.Name())
-	}
-	return nil
 }

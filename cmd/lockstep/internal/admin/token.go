@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/spf13/cobra"
 )
@@ -92,6 +94,7 @@ func yamlString(s string) string {
 // valid both before and after.
 func appendAccessEntry(file, entry string) error {
 	const remedy = "correct it, or name another file"
+	defer outfile.LockDir(filepath.Dir(file))()
 	text, err := os.ReadFile(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return exit.Wrap(exit.Failure, remedy, err)
@@ -112,7 +115,10 @@ func appendAccessEntry(file, entry string) error {
 	if err != nil {
 		return exit.Wrap(exit.Failure, remedy, err)
 	}
-	_, err = f.Write(added)
+	n, err := f.Write(added)
+	if err != nil && n > 0 { // an entry that ends before its prefix would allow all keys
+		err = errors.Join(err, f.Truncate(int64(len(text))))
+	}
 	return exit.Wrap(exit.Failure, remedy, errors.Join(err, f.Close()))
 }
 

@@ -19,6 +19,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 )
 
 // caName is the base name of the CA's files.
@@ -126,12 +127,13 @@ func (o *Options) openOrCreateCA() (a *certificate.Authority, made []string, err
 		return a, nil, exit.Wrap(exit.Usage,
 			"pass the authority's certificate as --ca and its unencrypted key as --ca-key, both in PEM form", err)
 	}
+	if err := os.MkdirAll(o.Dir, 0o700); err != nil {
+		return nil, nil, exit.Wrap(exit.Failure, "choose another --dir", err)
+	}
+	defer outfile.LockDir(o.Dir)() // another command may have written half of the CA
 	if o.keyPairExists(caName) {
 		a, err = certificate.OpenAuthority(Files(o.Dir, caName))
 		return a, nil, exit.Wrap(exit.BadData, "restore it, or choose another --dir", err)
-	}
-	if err := os.MkdirAll(o.Dir, 0o700); err != nil {
-		return nil, nil, exit.Wrap(exit.Failure, "choose another --dir", err)
 	}
 	a, issued, err := certificate.NewAuthority("Lockstep development, cluster "+o.Cluster, o.Validity)
 	return a, []string{caName}, errors.Join(err, o.writeKeyPair(caName, issued))
@@ -141,16 +143,16 @@ func (o *Options) openOrCreateCA() (a *certificate.Authority, made []string, err
 // first, because a certificate without its key is useless.
 func (o *Options) writeKeyPair(name string, i certificate.Issued) error {
 	certificate, key := Files(o.Dir, name)
-	return exit.Wrap(exit.Failure, "choose another --dir",
-		errors.Join(createExclusive(key, i.Key), createExclusive(certificate, i.Certificate)))
+	err := createFile(key, i.Key)
+	if err == nil {
+		err = createFile(certificate, i.Certificate)
+	}
+	return exit.Wrap(exit.Failure, "choose another --dir", err)
 }
 
-// createExclusive writes a new file, and fails if the file exists.
-func createExclusive(file string, text []byte) error {
-	f, err := os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
-	if err != nil {
+func createFile(name string, text []byte) error {
+	return outfile.Create(name, func(f *os.File) error {
+		_, err := f.Write(text)
 		return err
-	}
-	_, err = f.Write(text)
-	return errors.Join(err, f.Close())
+	})
 }

@@ -9,6 +9,7 @@ import (
 	"crypto/x509/pkix"
 	"encoding/pem"
 	"os"
+	"sync"
 	"testing"
 	"time"
 
@@ -120,4 +121,24 @@ func TestADamagedAuthorityIsToldSo(t *testing.T) {
 	require.NoError(t, os.WriteFile(CAFile(dir), []byte("x"), 0o600))
 	_, err := Generate(options(dir))
 	require.Equal(t, exit.BadData, exit.CodeOf(err))
+}
+
+func TestConcurrentCommandsShareOneAuthority(t *testing.T) {
+	dir, errs := t.TempDir(), make([]error, 8)
+	var commands sync.WaitGroup
+	for i := range errs {
+		o := options(dir)
+		o.Nodes, o.Clients = []uint64{uint64(1 + i/2)}, nil
+		commands.Go(func() { _, errs[i] = Generate(o) })
+	}
+	commands.Wait()
+	for i := range uint64(len(errs) / 2) {
+		require.True(t, (errs[2*i] == nil) != (errs[2*i+1] == nil), "one of each pair succeeds: %v", errs)
+		file, key := Files(dir, NodeName(i+1))
+		_, err := certificate.Open(certificate.Settings{
+			Cluster: "c", Node: i + 1, Certificate: file, Key: key, Authorities: CAFile(dir),
+			VersionMin: tls.VersionTLS13,
+		})
+		require.NoError(t, err)
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/linearizability/report"
 )
 
@@ -107,7 +108,7 @@ func (o *reportWriter) write(path string, b []byte) error {
 	if path == stdio {
 		_, err = o.stdout.Write(b)
 	} else {
-		err = os.WriteFile(path, b, 0o644)
+		err = outfile.Write(path, b)
 	}
 	return exit.Wrap(exit.BadData, "the report is incomplete", err)
 }

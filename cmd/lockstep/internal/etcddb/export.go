@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"syscall"
 
 	"go.etcd.io/bbolt"
 
@@ -63,6 +64,8 @@ func Export(f *os.File, m *kv.Machine, progress Progress) (ExportReport, error) 
 	if err = errors.Join(err, db.Close()); err != nil {
 		return report, err
 	}
+	// bbolt has released the lock on f, without which another export takes it for a leftover.
+	_ = syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
 	// bbolt may have counted pages that it never wrote.
 	if err := f.Truncate(size); err != nil {
 		return report, err

@@ -2,9 +2,9 @@ package sim
 
 import (
 	"encoding/json"
-	"os"
 
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 )
@@ -89,5 +89,5 @@ func (s *settings) writeJSONValue(v any) error {
 		_, err := s.JSONOut.Write(append(text, '\n'))
 		return err
 	}
-	return os.WriteFile(s.JSON, append(text, '\n'), 0o644)
+	return outfile.Write(s.JSON, append(text, '\n'))
 }

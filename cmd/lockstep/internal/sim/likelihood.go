@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/likelihood"
@@ -90,7 +91,7 @@ func (a *analysis) reportCurve(ctx context.Context, c *likelihood.Curve) error {
 		return err
 	}
 	name := filepath.Join(dir, fleet.MomentName)
-	if err := os.WriteFile(name, html.Bytes(), 0o644); err != nil {
+	if err := outfile.Write(name, html.Bytes()); err != nil {
 		return err
 	}
 	fmt.Fprintf(a.Out, "  see %s\n", name)

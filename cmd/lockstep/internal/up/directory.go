@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"golang.org/x/sys/unix"
 )
@@ -74,7 +75,7 @@ func writeManifest(dir string, m manifest) error {
 	if err := os.Rename(aside, filepath.Join(dir, manifestFile)); err != nil {
 		return err
 	}
-	return syncDirectory(dir)
+	return outfile.SyncDir(dir)
 }
 
 func writeSynced(name string, text []byte) error {
@@ -87,15 +88,6 @@ func writeSynced(name string, text []byte) error {
 		err = f.Sync()
 	}
 	return errors.Join(err, f.Close())
-}
-
-// syncDirectory fsyncs dir, which makes a rename in it durable.
-func syncDirectory(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
 }
 
 // overrides holds the flags that the user has set explicitly. A zero value means that the flag was
