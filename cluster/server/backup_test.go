@@ -128,6 +128,13 @@ func TestABackupOfADamagedFileIsNoBackup(t *testing.T) {
 	}
 	_, _, err = receive(t, g, &kvpb.BackupRequest{})
 	require.Equal(t, codes.ResourceExhausted, status.Code(err))
+	require.ErrorContains(t, err, "2 backups at a time")
+
+	g.node.backup = func(context.Context, uint64) (Backup, error) {
+		return nil, &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonDiskFull}
+	}
+	_, _, err = receive(t, g, &kvpb.BackupRequest{})
+	require.ErrorContains(t, err, "a copy of the data")
 }
 
 // endlessBackup is a Backup that never ends.

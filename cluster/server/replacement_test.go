@@ -82,6 +82,7 @@ func TestARefusedReplacementIsExplained(t *testing.T) {
 		{2, cluster.ReasonBehind, "still hears from the member"},
 		{2, cluster.ReasonMembersBehind, "nodes that run an older release: 1"},
 		{2, cluster.ReasonMembership, "the leader runs an earlier release"},
+		{2, cluster.ReasonOverloaded, "one step at a time"},
 		{9, cluster.ReasonMembership, "no such member: node 9"},
 		{1 << 32, cluster.ReasonMembership, "an id up to 4294967295"},
 	} {

@@ -39,10 +39,11 @@ func startOutageNode(t *testing.T) *outageNode {
 	return n
 }
 
-func (n *outageNode) start() {
+func (n *outageNode) start(flags ...string) {
 	n.process = exec.Command("lockstep", "serve", "--node", "1", "--data-dir", n.dir,
 		"--grpc-address", n.address, "--http-address", "127.0.0.1:0",
 		"--peer-address", "127.0.0.1:0", "--admin-address=")
+	n.process.Args = append(n.process.Args, flags...)
 	require.NoError(n.t, n.process.Start())
 }
 
@@ -239,6 +240,34 @@ func TestAListContinuesAfterAnOutage(t *testing.T) {
 		listing.exits(t, exit.OK)
 		require.True(t, want == strings.TrimSpace(got.String()), "the lists differ")
 	}
+}
+
+// pausedReader discards a command's output, and sleeps during the first two writes.
+type pausedReader struct{ writes int }
+
+func (r *pausedReader) Write(p []byte) (int, error) {
+	r.writes++
+	if r.writes <= 2 {
+		time.Sleep(2 * time.Second)
+	}
+	return len(p), nil
+}
+
+func TestABrokenBackupNamesItsCause(t *testing.T) {
+	t.Parallel()
+	n := startOutageNode(t)
+	for i := range 24 { // more than the buffers on the way hold
+		n.run("kv", "put", fmt.Sprint(i), strings.Repeat("v", 1000_000))
+	}
+	killed := n.background(&killOnWrite{node: n}, "backup", "-")
+	killed.exits(t, exit.Unavailable)
+	require.Contains(t, killed.errs.String(), "broke off")
+	require.NotContains(t, killed.errs.String(), "majority")
+
+	n.start("--server-body-timeout", "500ms")
+	paused := n.background(&pausedReader{}, "backup", "-")
+	paused.exits(t, exit.Unavailable)
+	require.Regexp(t, "paused for .*server.body-timeout", paused.errs.String())
 }
 
 func TestAWatchExitsWhenItsClusterIsSetUpAnew(t *testing.T) {

@@ -103,6 +103,7 @@ func (e *SettingsError) Error() string {
 	}
 	return fmt.Sprintf(
 		"directory %s was made with %q, but the configuration has %q: these settings are fixed when a cluster is made, "+
-			"since replaying the log must give the same state; restore the original values", e.Dir,
-		e.Made, e.Configured)
+			"since replaying the log must give the same state; set the original values again. To change them, "+
+			"take a backup, and restore it with the new values",
+		e.Dir, e.Made, e.Configured)
 }

@@ -4,8 +4,11 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
@@ -31,10 +34,21 @@ func (c clusterService) Backup(q *kvpb.BackupRequest, stream grpc.ServerStreamin
 	return s.sendBackup(ctx, index, stream.Send)
 }
 
+// backupDetails explains the reasons that have another cause for a backup than for a write.
+var backupDetails = map[cluster.Reason]string{
+	cluster.ReasonOverloaded: fmt.Sprintf("a node serves %d backups at a time (no setting raises this limit), "+
+		"and none while it refuses other requests: wait, or use another node", replica.BackupsMax),
+	cluster.ReasonDiskFull: "a backup needs space for a copy of the data, and this node could not write one: " +
+		"see its log, or use another node",
+}
+
 // sendBackup streams the raw bytes of a snapshot file that includes the log index, and verifies
 // each chunk before it sends it. The first message also has the file's size.
 func (s *Server) sendBackup(ctx context.Context, index uint64, send func(*kvpb.BackupResponse) error) error {
 	file, err := s.Backend.Backup(ctx, index)
+	if r, ok := errors.AsType[*cluster.Rejection](err); ok && backupDetails[r.Reason] != "" {
+		return s.fail(ctx, service.RefusalFor(r.Reason).WithDetail(backupDetails[r.Reason]))
+	}
 	if err != nil {
 		return s.rejectionError(ctx, err, "")
 	}

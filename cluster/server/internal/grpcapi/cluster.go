@@ -137,6 +137,10 @@ func (c clusterService) ChangeMember(ctx context.Context,
 		st := c.s.Backend.Status()
 		return &kvpb.ChangeMemberResponse{Members: membersOf(&st), AppliedIndex: st.Applied}, nil
 	}
+	if r, ok := errors.AsType[*cluster.Rejection](err); ok && r.Reason == cluster.ReasonOverloaded {
+		const detail = "members change one step at a time, and an earlier step or too many requests are in progress"
+		return nil, c.s.fail(ctx, service.FailOverloaded.WithDetail(detail).WithLeader(r.Leader))
+	}
 	conflict := c.explainMembershipConflict(change.Member.ID, change.Kind != cluster.AddLearner)
 	if change.Kind == cluster.Replace {
 		if r, ok := errors.AsType[*cluster.Rejection](err); ok && r.Reason == cluster.ReasonBehind {

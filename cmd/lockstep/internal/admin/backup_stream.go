@@ -2,10 +2,15 @@ package admin
 
 import (
 	"bufio"
+	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
+	"time"
 
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
@@ -28,7 +33,8 @@ func streamBackup(out io.Writer, download func(io.Writer) error) (backupResult, 
 		received.CloseWithError(err) // aborts the download of a corrupt backup
 		checked <- result{saved, err}
 	}()
-	err := download(io.MultiWriter(out, copied))
+	timed := &timedWriter{out: out}
+	err := timed.explain(download(io.MultiWriter(timed, copied)))
 	copied.CloseWithError(err)
 	r := <-checked
 	if err == nil || r.err != nil && errors.Is(err, r.err) {
@@ -36,6 +42,37 @@ func streamBackup(out io.Writer, download func(io.Writer) error) (backupResult, 
 	}
 	r.saved.File = stdio
 	return r.saved, err
+}
+
+// timedWriter measures how long the reader of a backup makes it wait.
+type timedWriter struct {
+	out          io.Writer
+	began        bool
+	longestPause time.Duration
+}
+
+func (w *timedWriter) Write(b []byte) (int, error) {
+	start := time.Now()
+	n, err := w.out.Write(b)
+	w.began, w.longestPause = true, max(w.longestPause, time.Since(start))
+	return n, err
+}
+
+// explain replaces the advice for a transfer that broke off, since that needs no majority. A node
+// can't state why it drops a client that does not read: the reason would queue after the data.
+func (w *timedWriter) explain(err error) error {
+	r, ok := errors.AsType[*client.RefusedError](err)
+	if !ok || !w.began || r.Reason != policy.ReasonNoAnswer || errors.Is(err, context.Canceled) {
+		return err
+	}
+	hint := "check that node and the connection to it, then try again"
+	if r.Cause != nil {
+		hint = "raise --timeout"
+	} else if w.longestPause >= time.Second {
+		hint = fmt.Sprintf("the reader of the output paused for %v, and a node waits at most server.body-timeout: "+
+			"save the backup to a file first, or raise that setting", w.longestPause.Round(time.Second))
+	}
+	return exit.New(exit.Unavailable, hint, "the transfer from %s broke off (%s)", r.Node, r.Message)
 }
 
 // pipeFS is a file system from which a backup can also be read through a pipe. Opening the file

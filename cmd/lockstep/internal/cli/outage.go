@@ -62,7 +62,7 @@ func (l *OutageLog) CancelAfter(waitMax time.Duration, cancel context.CancelCaus
 	l.giveUpTimer = time.AfterFunc(time.Hour, func() {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		cancel(exit.New(exit.Unavailable, "check that a majority of the nodes runs",
+		cancel(exit.New(exit.Unavailable, l.lastRetry.Reason.Definition().Advice,
 			"gave up after --wait %v: %v", waitMax, l.lastRetry))
 	})
 	l.giveUpTimer.Stop()
