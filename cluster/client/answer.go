@@ -28,6 +28,8 @@ func answerOf(code codes.Code, reason kvpb.Reason) policy.Answer {
 	switch {
 	case code == codes.Aborted, reason == kvpb.Reason_REASON_OUTCOME_UNKNOWN, reason == kvpb.Reason_REASON_UNSPECIFIED:
 		return policy.Answer{Outcome: policy.Unknown, Reason: policy.ReasonOutcomeUnknown}
+	case code == codes.Unavailable && reason == kvpb.Reason_REASON_OTHER_CLUSTER:
+		return policy.UnsentAnswer() // the client's own node is not reachable at this address
 	case reason > 0 && reason < 128 && policy.Reason(reason).InAPI():
 		return policy.Answer{Outcome: policy.Refused, Reason: policy.Reason(reason)}
 	}
@@ -59,7 +61,7 @@ func answerOfError(err error, sent bool, r *result) policy.Answer {
 		case *errdetails.RetryInfo:
 			retryAfter = int64(detail.GetRetryDelay().AsDuration())
 		case *kvpb.LeaderHint:
-			r.leader = leaderHint{term: detail.Term, address: detail.GrpcAddress}
+			r.leader = leaderHint{node: detail.Node, term: detail.Term, address: detail.GrpcAddress}
 		}
 	}
 	if !hasReason {

@@ -72,7 +72,14 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the stream when the writer fails
-	stream, err := kvpb.NewClusterClient(c.nodeByNumber(number).conn).Backup(ctx, q)
+	var stream kvpb.Cluster_BackupClient
+	var err error
+	if c.config.process == nil {
+		err = c.verify(ctx, number)
+	}
+	if err == nil {
+		stream, err = kvpb.NewClusterClient(c.nodeByNumber(number).conn).Backup(c.identity.Load().attach(ctx), q)
+	}
 	for err == nil {
 		var r *kvpb.BackupResponse
 		if r, err = stream.Recv(); err == nil {

@@ -22,6 +22,7 @@ type call struct {
 	// decision is the retry policy's last decision. It is not passed by value, because that would
 	// double the stack that a call touches, and with thousands of callers no stack is in the cache.
 	decision policy.Decision
+	identity *identity // of the cluster that the current attempt is meant for
 	// the request as it is sent on the pipeline
 	operation operation
 	// wake wakes the call's goroutine; it has capacity 1. It is signalled when an attempt was
@@ -176,8 +177,20 @@ func (c *Client) attempt(ctx context.Context, req *call) {
 		n.startProbes()
 		defer n.stopProbes()
 	}
-	if invoke := c.unaryInvocation(req, d.Action); invoke != nil {
-		c.attemptUnary(ctx, invoke, n, req, d)
+	if !n.verified.Load() {
+		c.attemptUnary(ctx, verifyAttempt, n, req, d)
+	}
+	verified := n.verified.Load() // read first, because the identity is published before it
+	req.identity = c.identity.Load()
+	if req.identity.epoch != d.Epoch {
+		req.setFailure(policy.UnsentAnswer()) // the policy has to decide again
+	}
+	if req.answered.Load() {
+		c.submitAnswer(ctx, req)
+		return
+	}
+	if invoke := c.unaryInvocation(req, d.Action, verified); invoke != nil {
+		c.attemptUnary(req.identity.attach(ctx), invoke, n, req, d)
 	} else if unsent := c.attemptPipelined(ctx, n, req, d); !req.answered.Load() && ctx.Err() != nil {
 		c.giveUp(ctx, req, unsent)
 		return
@@ -196,14 +209,16 @@ func (c *Client) attempt(ctx context.Context, req *call) {
 const streamedBytesMax = 3 << 20
 
 // unaryInvocation returns the function that makes the attempt as a separate gRPC call, or nil if
-// the attempt uses the pipeline.
-func (c *Client) unaryInvocation(req *call, action policy.Action) invocation {
+// the attempt uses the pipeline. A node that is not verified, because it knows no members yet, gets
+// no pipeline: that stream might stay open without an identity.
+func (c *Client) unaryInvocation(req *call, action policy.Action, verified bool) invocation {
+	unary := c.config.Unary || !verified
 	switch {
 	case req.invoke != nil && action != policy.Open:
 		return req.invoke
-	case c.config.Unary && action == policy.Open:
+	case unary && action == policy.Open:
 		return invokeOpen
-	case c.config.Unary, action != policy.Open && req.op.Bytes > streamedBytesMax:
+	case unary, action != policy.Open && req.op.Bytes > streamedBytesMax:
 		return invokeOperation
 	}
 	return nil
@@ -363,8 +378,17 @@ func (c *Client) submitAnswer(ctx context.Context, req *call) {
 	req.noteFailure()
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	switch n := c.nodes[d.Node]; {
+	case a.Reason == policy.ReasonUnreachable && c.config.process == nil:
+		n.verified.Store(false)
+	case a.Reason == policy.ReasonNotLeader && n.member == req.result.leader.node:
+		n.member = 0 // a load balancer has connected the address to another node
+	}
 	if hint := &req.result.leader; hint.address != "" {
-		a.Leader, a.Hinted = c.nodeNumber(c.resolve(hint.address))
+		a.Leader, a.Hinted = c.reachedAt(hint.node)
+		if !a.Hinted {
+			a.Leader, a.Hinted = c.nodeNumber(c.resolve(hint.address))
+		}
 		a.Term = hint.term
 	}
 	*d = c.policy.Answered(now, random, &req.op, d.Attempt, *a)

@@ -34,6 +34,9 @@ type Client struct {
 	watches  atomic.Int64 // number of open watch streams
 	retrying atomic.Bool  // an attempt has failed since the last successful call
 
+	named    int                      // how many of the first nodes are from Config.Addresses
+	identity atomic.Pointer[identity] // written under mu
+
 	mu     sync.Mutex
 	policy *policy.Client
 	nodes  []*node // indexed by the node numbers of package policy
@@ -71,6 +74,8 @@ func New(config Config) (*Client, error) {
 		_ = c.Close()
 		return nil, fmt.Errorf("client: %w", err)
 	}
+	c.named = len(c.nodes)
+	c.publishIdentity()
 	return c, nil
 }
 
@@ -135,6 +140,11 @@ func (c *Client) Close() error {
 		session, leader = c.policy.Close(), c.nodes[c.policy.Target()]
 	}
 	nodes := c.nodes
+	for _, n := range nodes {
+		if session != 0 && !leader.verified.Load() {
+			leader = n // a foreign node of an earlier release would close another client's session
+		}
+	}
 	c.mu.Unlock()
 	close(c.closing)
 	for _, n := range nodes {
@@ -142,7 +152,7 @@ func (c *Client) Close() error {
 	}
 	c.cancel()
 	c.running.Wait()
-	if session != 0 {
+	if session != 0 && leader.verified.Load() {
 		closeSession(leader, session)
 	}
 	return closeAll(nodes)
@@ -153,6 +163,7 @@ func (c *Client) Close() error {
 func closeSession(n *node, session uint64) {
 	ctx, cancel := simhook.WithTimeout(n.client.config.process, context.Background(), closeTimeout)
 	defer cancel()
+	ctx = n.client.identity.Load().attach(ctx)
 	_, _ = kvpb.NewKVClient(n.conn).CloseSession(ctx, &kvpb.CloseSessionRequest{Session: session})
 }
 
@@ -222,7 +233,7 @@ func (c *Client) write(ctx context.Context, name string, req *call, options []Wr
 			if req.operation.kind != operationPut {
 				return &RefusedError{Operation: name, Reason: policy.ReasonInvalid, Message: "only a put has a lease"}
 			}
-			req.operation.lease = uint64(o)
+			req.operation.lease, req.op.Epoch = uint64(o), c.identity.Load().epoch
 		case ttlOption:
 			if req.operation.kind != operationPut || time.Duration(o) < time.Millisecond {
 				return &RefusedError{Operation: name, Reason: policy.ReasonInvalid,
@@ -299,6 +310,9 @@ func (c *call) failure(name string) error {
 	}
 	if c.op.Pinned && c.op.Node < 0 {
 		message = "the node given is not an address, or too many are known"
+	}
+	if d.Reason == policy.ReasonOtherCluster && c.answer.Reason != d.Reason {
+		message = "the cluster at these addresses was set up anew" // the policy has refused
 	}
 	if d.Outcome == policy.Unknown {
 		return &UnknownError{

@@ -116,7 +116,7 @@ func TestLeavesTheNodeThatForwards(t *testing.T) {
 		_, err := c.Put(within(t, patience), []byte("k"), nil)
 		return err == nil && f.nodes[2].serves.Load() > 0
 	}, patience, time.Millisecond)
-	require.EqualValues(t, 1, f.asked.Load())
+	require.EqualValues(t, 3, f.asked.Load(), "once to verify each node, and once for the leader")
 }
 
 // randomFault breaks streams before and after applying, refuses and forgets, one operation in
@@ -470,6 +470,7 @@ func TestWithdrawnBeforeItLeft(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	gate := listen(t)
 	c := connectTo(t, []string{gate.Addr().String()}, sessionless, func(c *Config) { c.ConnectTimeout = patience })
+	c.nodes[0].verified.Store(true) // as before a reconnection
 
 	var wait sync.WaitGroup
 	wait.Go(func() { mustPut(t, c, "stays") })
@@ -492,7 +493,7 @@ func TestWithdrawnBeforeItLeft(t *testing.T) {
 }
 
 func queuedOperations(c *Client) (n int) {
-	s := c.nodes[0].currentStream()
+	s := c.nodes[0].currentStream(c.identity.Load())
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, m := range s.queue {
@@ -502,7 +503,7 @@ func queuedOperations(c *Client) (n int) {
 }
 
 func pendingOperations(c *Client) int {
-	s := c.nodes[0].currentStream()
+	s := c.nodes[0].currentStream(c.identity.Load())
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.pending.count()

@@ -1,7 +1,6 @@
 package client
 
 import (
-	"context"
 	"slices"
 	"time"
 
@@ -78,11 +77,9 @@ func (c *Client) locate(now int64) {
 
 // askForMembers asks a node for the members, and passes its response to the retry policy.
 func (c *Client) askForMembers(number int) {
-	ctx, cancel := context.WithTimeout(c.context, locateTimeout)
-	defer cancel()
-	r, err := kvpb.NewClusterClient(c.nodeByNumber(number).conn).Members(ctx, &kvpb.MembersRequest{})
-	if err != nil {
-		return // regular calls will notice if the node has failed
+	r, err := c.nodeByNumber(number).members(locateTimeout)
+	if err != nil || !c.recordMembers(number, r) {
+		return // regular calls will notice if the node has failed or is foreign
 	}
 	addresses := map[uint64]string{} // of the voters, by node
 	for _, m := range r.Members {
@@ -103,7 +100,9 @@ func (c *Client) askForMembers(number int) {
 		}
 		address, voter := addresses[m.Node]
 		known, ok := c.numbers[address]
-		if voter && (learnAll || m.Node == r.Leader) {
+		if reached, found := c.reachedAt(m.Node); found {
+			known, ok = reached, true
+		} else if voter && (learnAll || m.Node == r.Leader) {
 			known, ok = c.nodeNumber(address)
 		}
 		if ok && slow {

@@ -21,10 +21,9 @@ var (
 	// ErrCompacted matches a RefusedError for a revision that is no longer readable. The error's
 	// OldestRevision is the oldest revision that is.
 	ErrCompacted = errors.New("lockstep: the revision is no longer readable")
-	// ErrOtherCluster matches the RefusedError of a watch whose cluster was replaced by a new one
-	// at the same addresses. The revisions that the watch has reported mean nothing in the new
-	// cluster.
-	ErrOtherCluster = errors.New("lockstep: the watch began on another cluster")
+	// ErrOtherCluster matches the error of a watch, list, lease or lock whose cluster was replaced
+	// by a new one at the same addresses. Its revisions and lease ids mean nothing there.
+	ErrOtherCluster = errors.New("lockstep: another cluster has taken the addresses")
 )
 
 // ConditionError reports that a conditional write found the key in another state. Nothing was
@@ -70,6 +69,9 @@ func (e *RefusedError) Error() string {
 	text := describe(e.Operation+" refused, nothing was changed", e.Reason, e.Node, e.Message, e.Attempts, e.Cause)
 	if strings.HasSuffix(e.Message, certificateRemedy) {
 		return text // the node runs, and its address is right
+	}
+	if e.Reason == policy.ReasonOtherCluster && e.Operation != "watch" {
+		return text + "; check that you mean the new cluster, and start again"
 	}
 	return text + refusedAdvice(e.Reason)
 }

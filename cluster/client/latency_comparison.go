@@ -50,7 +50,7 @@ func (n *node) twinNode() *node {
 // timeReads sends a read to two nodes at the same time, and returns the latencies in nanoseconds.
 // They do not include the time to connect. ok is false if a read has failed.
 func (c *Client) timeReads(request *kvpb.GetRequest, nodes [2]*node) (took [2]int64, ok bool) {
-	ctx, cancel := context.WithTimeout(c.context, 2*c.config.AttemptTimeout)
+	ctx, cancel := context.WithTimeout(c.identity.Load().attach(c.context), 2*c.config.AttemptTimeout)
 	defer cancel()
 	for _, n := range nodes {
 		if n == nil || n.awaitConnectionUntil(ctx) != nil {

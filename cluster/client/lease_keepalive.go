@@ -27,14 +27,15 @@ type keepAliveBatch struct {
 
 // renew sends keep-alives until each lease is renewed or known not to exist, and passes those
 // results to the callback `done`. It returns an error if it gives up before that. `left` is the
-// time until the first of the leases is lost.
-func (c *Client) renew(ctx context.Context, leases []uint64, left time.Duration,
+// time until the first of the leases is lost, and epoch is that of their cluster.
+func (c *Client) renew(ctx context.Context, leases []uint64, epoch uint32, left time.Duration,
 	done func(sent int64, node string, results []result)) error {
 	r := &keepAliveBatch{client: c, leases: leases, decided: make([]bool, len(leases)), done: done}
 	req := newCall(policy.Write)
 	defer req.release()
 	req.op.Sessionless, req.op.Repeatable, req.op.Urgent = true, true, true
 	req.op.AttemptTime = policy.KeepAliveAttemptTime(int64(left), int64(c.config.AttemptTimeout))
+	req.op.Epoch = epoch
 	req.invoke = r.attempt
 	if c.config.process != nil {
 		req.invoke = r.attemptSimulated

@@ -67,6 +67,9 @@ func clockWithSuspend() func() int64 {
 func (k *leaseKeeper) add(l *Lease) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+	if l.epoch < k.client.identity.Load().firstEpoch {
+		k.markLostLocked(l, ErrOtherCluster)
+	}
 	k.schedule(l)
 	k.wake()
 }
@@ -102,7 +105,7 @@ func (k *leaseKeeper) wake() {
 	case l == nil:
 	case !k.running:
 		if k.running = k.client.spawn(k.run); !k.running {
-			k.markAllLost()
+			k.markAllLost(errClosed)
 		}
 	case at < k.wakeAt:
 		select {
@@ -172,7 +175,7 @@ func (k *leaseKeeper) run() {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.running = false
-	k.markAllLost()
+	k.markAllLost(errClosed)
 }
 
 // sleep blocks for the time d, or until wake is called. It returns false if the client is closed.
@@ -226,11 +229,13 @@ func (l *Lease) lossReason() error {
 	return errors.New("its time has passed")
 }
 
-// markAllLost declares all leases lost, because the client is closed and sends no keep-alives. In
+var errClosed = errors.New("the client was closed")
+
+// markAllLost declares all leases lost, because the client sends no more keep-alives for them. In
 // the store the leases remain until they expire. The caller holds k.mu.
-func (k *leaseKeeper) markAllLost() {
+func (k *leaseKeeper) markAllLost(reason error) {
 	for l, _ := k.queue.first(); l != nil; l, _ = k.queue.first() {
-		k.markLostLocked(l, errors.New("the client was closed"))
+		k.markLostLocked(l, reason)
 	}
 }
 
@@ -246,7 +251,8 @@ func (k *leaseKeeper) renewBatch(due []*Lease) {
 	k.mu.Unlock()
 	ctx, cancel := simhook.WithTimeout(k.client.config.process, k.client.context, time.Duration(last-k.now()))
 	defer cancel()
-	err := k.client.renew(ctx, ids, time.Duration(first-k.now()), func(sent int64, node string, results []result) {
+	left := time.Duration(first - k.now())
+	err := k.client.renew(ctx, ids, due[0].epoch, left, func(sent int64, node string, results []result) {
 		k.mu.Lock()
 		defer k.mu.Unlock()
 		now := k.now()

@@ -7,6 +7,7 @@ import (
 	"net"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
@@ -56,6 +57,11 @@ type node struct {
 	// twin is the same node with a second connection, for comparisons; nil before the first one.
 	// Client.mu guards it.
 	twin *node
+	// verified is true if the node has shown members of the client's cluster since it was last
+	// unreachable.
+	verified     atomic.Bool
+	member       uint64        // its id, as it last reported it; Client.mu guards it
+	verification *verification // nil unless one is in progress; Client.mu guards it
 
 	mu     sync.Mutex
 	stream *stream // nil before the first operation and after a failure
@@ -66,6 +72,7 @@ func newNode(c *Client, address string, extra ...grpc.DialOption) (*node, error)
 	n := &node{client: c, address: address}
 	if p := c.config.process; p != nil {
 		n.conn = p.Conn(address)
+		n.verified.Store(true) // the simulator has one cluster
 		return n, nil
 	}
 	target, options := n.dialTarget()
@@ -144,7 +151,7 @@ func (n *node) awaitConnectionUntil(ctx context.Context) error {
 // submit returns the refusal and false.
 func (n *node) submit(ctx context.Context, req *call, o *operation) (policy.Answer, bool) {
 	for range 2 { // the stream may fail just after currentStream
-		s := n.currentStream()
+		s := n.currentStream(req.identity)
 		if s == nil {
 			return policy.UnsentAnswer(), false
 		}
@@ -159,15 +166,19 @@ func (n *node) submit(ctx context.Context, req *call, o *operation) (policy.Answ
 }
 
 // currentStream returns the node's pipeline stream, and opens one if there is none. It returns nil
-// if the client is closed.
-func (n *node) currentStream() *stream {
+// if the client is closed, or the stream is already meant for a later cluster than id.
+func (n *node) currentStream(id *identity) *stream {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.closed {
+	if n.closed || n.stream != nil && n.stream.epoch > id.epoch {
 		return nil
 	}
+	if n.stream != nil && n.stream.epoch < id.epoch {
+		n.stream.cancel()
+		n.stream = nil
+	}
 	if n.stream == nil {
-		n.stream = newStream(n)
+		n.stream = newStream(n, id)
 	}
 	return n.stream
 }

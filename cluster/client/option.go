@@ -44,8 +44,9 @@ func (nodeOption) watchOption() {}
 func (nodeOption) callOption()  {}
 
 // Node sends the call to the node at address and to no other. If that node redirects to the leader,
-// the call is refused. The address need not be in Config.Addresses. Only the request that opens the
-// client's session may go to another node.
+// the call is refused. The address need not be in Config.Addresses, but a node of another cluster
+// than the client's counts as unreachable. Only the request that opens the client's session
+// may go to another node.
 func Node(address string) Option { return nodeOption(address) }
 
 type consistencyOption kvpb.Consistency

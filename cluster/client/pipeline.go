@@ -22,6 +22,7 @@ const queueBytesMax = 64 << 20
 // not used again.
 type stream struct {
 	node   *node
+	epoch  uint32 // of the identity with which it was opened
 	ctx    context.Context
 	cancel context.CancelFunc
 	wake   chan struct{} // capacity 1; signalled on a new operation or a failure
@@ -43,9 +44,9 @@ type stream struct {
 	timerAt int64 // 0 if the timer is not set
 }
 
-func newStream(n *node) *stream {
-	s := &stream{node: n, wake: make(chan struct{}, 1)}
-	s.ctx, s.cancel = context.WithCancel(n.client.context)
+func newStream(n *node, id *identity) *stream {
+	s := &stream{node: n, epoch: id.epoch, wake: make(chan struct{}, 1)}
+	s.ctx, s.cancel = context.WithCancel(id.attach(n.client.context))
 	n.client.running.Add(1)
 	go s.run()
 	return s
@@ -279,6 +280,10 @@ func (s *stream) fail(err error) {
 		s.timer.Stop()
 	}
 	denied, message := deniedBy(err)
+	// A stream gets these two refusals only from the check of its identity, before it is read.
+	if r := answerOfError(err, true, &result{}).Reason; r == policy.ReasonUnreachable || r == policy.ReasonNoLeader {
+		denied = r
+	}
 	for req := range s.pending.all() {
 		s.pending.remove(req)
 		a := policy.LostAnswer()

@@ -57,8 +57,8 @@ func (o *operation) appendTo(b []byte, id uint64) []byte {
 
 // leaderHint has the fields of kvpb.LeaderHint that the client uses.
 type leaderHint struct {
-	term    uint64
-	address string
+	node, term uint64
+	address    string
 }
 
 // result mirrors kvpb.OperationResult. Unary calls store their responses in it, too.
@@ -140,6 +140,8 @@ func (h *leaderHint) decode(b []byte) error {
 	f := protofield.NewReader(b)
 	for f.Next() {
 		switch f.Tag {
+		case 1<<3 | protofield.Varint:
+			h.node = f.Varint
 		case 2<<3 | protofield.Varint:
 			h.term = f.Varint
 		case 3<<3 | protofield.Bytes:

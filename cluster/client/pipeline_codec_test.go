@@ -71,7 +71,7 @@ func TestResultsAreProtobuf(t *testing.T) {
 		want := result{id: r.Id, code: r.Code, reason: r.Reason, message: r.Message, revision: r.Revision,
 			conditionFailed: r.ConditionFailed, found: r.Found, createRevision: r.CreateRevision,
 			modRevision: r.ModRevision, version: r.Version, session: r.Session, window: r.Window,
-			leader: leaderHint{term: r.Leader.Term, address: r.Leader.GrpcAddress}}
+			leader: leaderHint{node: 3, term: r.Leader.Term, address: r.Leader.GrpcAddress}}
 		require.Equal(t, len(r.Value), len(got[1].value))
 		require.Equal(t, string(r.Value), string(got[1].value))
 		got[1].value = nil

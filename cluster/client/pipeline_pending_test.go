@@ -31,7 +31,8 @@ func TestCallsThatShareAContext(t *testing.T) {
 	c := connectTo(t, []string{listen(t).Addr().String()}, sessionless, func(c *Config) {
 		c.ConnectTimeout, c.Timeout = time.Hour, time.Hour
 	})
-	s := c.nodes[0].currentStream()
+	c.nodes[0].verified.Store(true) // as before a reconnection
+	s := c.nodes[0].currentStream(c.identity.Load())
 	sharers := func() int {
 		s.mu.Lock()
 		defer s.mu.Unlock()

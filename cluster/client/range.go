@@ -129,6 +129,7 @@ type pager struct {
 	cancel  context.CancelFunc // ends the stream
 	begun   bool               // a page was received
 	ended   bool
+	epoch   uint32 // of the cluster that has served the pages
 }
 
 // next returns the next page. If the stream fails, next ignores the error and opens a new stream,
@@ -144,6 +145,7 @@ func (l *pager) next(ctx context.Context) (Page, error) {
 	}
 	req := newCall(policy.Read)
 	defer req.release()
+	req.op.Epoch = l.epoch
 	l.client.pinIfSet(req, l.address)
 	var r *kvpb.RangeResponse
 	req.invoke = func(attempt context.Context, n *node, req *call, _ *policy.Decision) {
@@ -178,7 +180,7 @@ func (l *pager) open(ctx, attempt context.Context, n *node, req *call) *kvpb.Ran
 	ctx, l.cancel = context.WithCancel(ctx)
 	stop := simhook.AfterFunc(l.client.config.process, attempt, l.cancel)
 	var r *kvpb.RangeResponse
-	stream, err := kvpb.NewKVClient(n.conn).List(ctx, l.request, withPageCodec)
+	stream, err := kvpb.NewKVClient(n.conn).List(req.identity.attach(ctx), l.request, withPageCodec)
 	if err == nil {
 		r, err = stream.Recv()
 	}
@@ -196,7 +198,7 @@ func (l *pager) open(ctx, attempt context.Context, n *node, req *call) *kvpb.Ran
 		}
 		return nil
 	}
-	l.stream, l.node = stream, n
+	l.stream, l.node, l.epoch = stream, n, req.identity.epoch
 	return r
 }
 

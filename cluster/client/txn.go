@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -28,6 +29,7 @@ type Txn struct {
 	client *Client
 	t      *kvpb.Transaction
 	err    error
+	epoch  uint32 // the earliest among the leases of Lease.Owns, or 0
 }
 
 // Txn begins a transaction.
@@ -38,6 +40,9 @@ func (t *Txn) If(compares ...Compare) *Txn {
 	for _, c := range compares {
 		if c.err != nil && t.err == nil {
 			t.err = c.err
+		}
+		if l := c.lease; l != nil && l.client == t.client {
+			t.epoch = min(cmp.Or(t.epoch, l.epoch), l.epoch)
 		}
 		t.t.Compares = append(t.t.Compares, c.c)
 	}
@@ -65,9 +70,14 @@ func appendOps(to []*kvpb.TxnOperation, operations []Op) []*kvpb.TxnOperation {
 
 // Compare is a condition of a transaction.
 type Compare struct {
-	c   *kvpb.Compare
-	err error
+	c     *kvpb.Compare
+	err   error
+	lease *Lease // set by Lease.Owns
 }
+
+// Owns holds if the key is attached to the lease. Unlike with CompareLease, the transaction fails
+// with ErrOtherCluster in a cluster that was set up anew, where another lease may have the same id.
+func (l *Lease) Owns(key []byte) Compare { return Compare{c: CompareLease(key, "=", l.id).c, lease: l} }
 
 // Absent holds if the key does not exist.
 func Absent(key []byte) Compare { return Compare{c: &kvpb.Compare{Key: key}} }
@@ -114,7 +124,7 @@ func compare(c *kvpb.Compare, relation string) Compare {
 		">": kvpb.CompareRelation_COMPARE_RELATION_GREATER}
 	r, ok := known[relation]
 	if !ok {
-		return Compare{c, fmt.Errorf("the relation %q is none of =, !=, < and >", relation)}
+		return Compare{c: c, err: fmt.Errorf("the relation %q is none of =, !=, < and >", relation)}
 	}
 	c.Relation = r
 	return Compare{c: c}
@@ -196,7 +206,7 @@ func (t *Txn) Commit(ctx context.Context, options ...WriteOption) (TxnResult, er
 			Operation: "transaction", Reason: policy.ReasonInvalid, Message: t.err.Error(),
 		}
 	}
-	r, err := t.client.Transact(ctx, t.t, options...)
+	r, err := t.client.transact(ctx, t.t, t.epoch, options)
 	if err != nil {
 		return TxnResult{}, err
 	}
@@ -220,6 +230,12 @@ func (t *Txn) Commit(ctx context.Context, options ...WriteOption) (TxnResult, er
 // Transact applies a transaction that is given as a protobuf message. Most programs use Txn
 // instead.
 func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...WriteOption) (*kvpb.TxnResponse, error) {
+	return c.transact(ctx, t, 0, options)
+}
+
+// transact is Transact with the epoch of the transaction's leases, or 0 for the current one.
+func (c *Client) transact(ctx context.Context, t *kvpb.Transaction, epoch uint32,
+	options []WriteOption) (*kvpb.TxnResponse, error) {
 	req := newCall(policy.Write)
 	defer req.release()
 	for _, o := range options {
@@ -243,6 +259,9 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 			return nil, &RefusedError{Operation: "transaction", Reason: policy.ReasonInvalid,
 				Message: "WithTTL is an option of Put; in a transaction, give OpPut a lease"}
 		}
+	}
+	if namesLease(t) {
+		req.op.Epoch = cmp.Or(epoch, c.identity.Load().epoch)
 	}
 	// A read-only transaction is sent without a session. It is safe to repeat, and a client with
 	// the role "read" is not allowed to open a session.

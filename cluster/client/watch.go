@@ -151,6 +151,7 @@ type watcher struct {
 	stream   grpc.ServerStreamingClient[kvpb.WatchResponse] // nil between streams
 	// node is the number of the node that serves the stream.
 	node    int
+	epoch   uint32          // of the cluster that has served the watch
 	context context.Context // the context of the current stream
 	// cancel ends the current stream. The next stream resumes the watch.
 	cancel context.CancelFunc
@@ -174,14 +175,16 @@ func (w *watcher) next(ctx context.Context) (*kvpb.WatchResponse, error) {
 			}
 		} else {
 			r, err := w.stream.Recv()
-			if err == nil {
+			if w.epoch != w.client.identity.Load().epoch {
+				w.cancel() // the former cluster may still run
+			} else if err == nil {
 				w.leaveSlowNode(r)
 				return r, nil
 			}
 			w.stream = nil
 			if w.context.Err() != nil && ctx.Err() == nil {
-				// The client itself closed the stream: the caller took longer than watchHoldMax, or
-				// left an earlier loop over the watch.
+				// The client itself closed the stream: the caller took longer than watchHoldMax or
+				// left an earlier loop over the watch, or the client has adopted another cluster.
 				continue
 			}
 			w.cancel()
@@ -255,7 +258,7 @@ func (w *watcher) pause(ctx context.Context) error {
 func (w *watcher) open(ctx context.Context) (r *kvpb.WatchResponse, err error) {
 	req := newCall(policy.Read)
 	defer req.release()
-	req.op.Urgent = true
+	req.op.Urgent, req.op.Epoch = true, w.epoch
 	w.client.pinIfSet(req, w.address)
 	req.invoke = func(attempt context.Context, n *node, req *call, d *policy.Decision) {
 		w.node = d.Node
@@ -282,7 +285,7 @@ func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, req *call) 
 	simhook.AfterFunc(w.client.config.process, w.context, func() { w.client.watches.Add(-1) })
 	w.request.Revision = w.position.Begin()
 	var r *kvpb.WatchResponse
-	stream, err := kvpb.NewKVClient(n.conn).Watch(w.context, w.request)
+	stream, err := kvpb.NewKVClient(n.conn).Watch(req.identity.attach(w.context), w.request)
 	if err == nil {
 		r, err = stream.Recv()
 	}
@@ -294,7 +297,7 @@ func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, req *call) 
 		w.cancel()
 		return nil
 	}
-	w.stream, w.request.Instance = stream, r.Instance
+	w.stream, w.request.Instance, w.epoch = stream, r.Instance, req.identity.epoch
 	return r
 }
 

@@ -4816,7 +4816,10 @@ type MembersResponse struct {
 	// The last entry that the responding node has applied. It orders the responses of all nodes.
 	AppliedIndex uint64 `protobuf:"varint,7,opt,name=applied_index,json=appliedIndex,proto3" json:"applied_index,omitempty"`
 	// As in StatusResponse.
-	SlowNodes     []*SlowNode `protobuf:"bytes,8,rep,name=slow_nodes,json=slowNodes,proto3" json:"slow_nodes,omitempty"`
+	SlowNodes []*SlowNode `protobuf:"bytes,8,rep,name=slow_nodes,json=slowNodes,proto3" json:"slow_nodes,omitempty"`
+	// The responding node's revision, by which a client recognizes a restored cluster. Absent if the
+	// node runs a release that ignores the metadata lockstep-instances.
+	Revision      *uint64 `protobuf:"varint,9,opt,name=revision,proto3,oneof" json:"revision,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4905,6 +4908,13 @@ func (x *MembersResponse) GetSlowNodes() []*SlowNode {
 		return x.SlowNodes
 	}
 	return nil
+}
+
+func (x *MembersResponse) GetRevision() uint64 {
+	if x != nil && x.Revision != nil {
+		return *x.Revision
+	}
+	return 0
 }
 
 // JoiningNode is a process that waits to be added to the cluster.
@@ -5784,7 +5794,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04next\x18\x04 \x01(\x04R\x04next\x12#\n" +
 	"\rrecent_active\x18\x05 \x01(\bR\frecentActive\x12\x18\n" +
 	"\alearner\x18\x06 \x01(\bR\alearner\"\x10\n" +
-	"\x0eMembersRequest\"\xc1\x02\n" +
+	"\x0eMembersRequest\"\xef\x02\n" +
 	"\x0fMembersResponse\x120\n" +
 	"\amembers\x18\x01 \x03(\v2\x16.lockstep.kv.v1.MemberR\amembers\x12\x16\n" +
 	"\x06leader\x18\x02 \x01(\x04R\x06leader\x12\x12\n" +
@@ -5794,7 +5804,9 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\fdata_version\x18\x06 \x01(\x04R\vdataVersion\x12#\n" +
 	"\rapplied_index\x18\a \x01(\x04R\fappliedIndex\x127\n" +
 	"\n" +
-	"slow_nodes\x18\b \x03(\v2\x18.lockstep.kv.v1.SlowNodeR\tslowNodes\"b\n" +
+	"slow_nodes\x18\b \x03(\v2\x18.lockstep.kv.v1.SlowNodeR\tslowNodes\x12\x1f\n" +
+	"\brevision\x18\t \x01(\x04H\x00R\brevision\x88\x01\x01B\v\n" +
+	"\t_revision\"b\n" +
 	"\vJoiningNode\x12.\n" +
 	"\x06member\x18\x01 \x01(\v2\x16.lockstep.kv.v1.MemberR\x06member\x12#\n" +
 	"\rsilent_millis\x18\x02 \x01(\x04R\fsilentMillis\"\x98\x02\n" +
@@ -6151,6 +6163,7 @@ func file_lockstep_kv_kvpb_kv_proto_init() {
 		(*TxnResult_Transaction)(nil),
 	}
 	file_lockstep_kv_kvpb_kv_proto_msgTypes[17].OneofWrappers = []any{}
+	file_lockstep_kv_kvpb_kv_proto_msgTypes[53].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

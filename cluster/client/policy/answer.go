@@ -35,6 +35,16 @@ func (a *Answer) isUnknown() bool {
 	return a.Outcome != Refused || a.Reason == ReasonOutcomeUnknown || a.Reason == ReasonNoAnswer
 }
 
+// losesSession reports whether the write's session can't be used any more. The client never sends a
+// sequence number that it has acknowledged, has used for another write or that is beyond the
+// window. So such a refusal shows that another client writes in the session. It is final if the
+// write has changed its session before, so that one write can't open sessions without end.
+func (op *Operation) losesSession(a *Answer) bool {
+	shared := a.Reason == ReasonSequenceAcknowledged || a.Reason == ReasonSequenceReused ||
+		a.Reason == ReasonSequenceOutOfWindow
+	return a.Reason == ReasonSessionExpired || shared && !op.renewed
+}
+
 // Answered records the answer to an attempt and returns the next decision. A late answer to an
 // earlier attempt is accepted if it is Done, since an operation has only one result. Any other late
 // answer is ignored: that attempt was already counted as unknown.
@@ -87,6 +97,10 @@ func (c *Client) handleDone(now int64, random uint64, op *Operation, a *Answer) 
 	if a.Session == 0 {
 		return c.stop(op, ReasonUnsupported) // a valid answer to Open has a session id
 	}
+	if op.sentEpoch != c.identity.epoch {
+		op.firstAttempt = op.attempt + 1
+		return c.proceed(now, random, op) // the session is of the former cluster
+	}
 	c.session = newSession(a.Session, a.Window)
 	c.nonce.drawn = false
 	c.opener, op.opening = nil, false
@@ -98,7 +112,7 @@ func (c *Client) retryOrStop(now int64, random uint64, op *Operation, a *Answer)
 	switch {
 	case a.isUnknown() && op.mayWrite() && op.sequence == 0 && !op.Repeatable:
 		return c.stop(op, a.Reason) // a retry might take effect twice
-	case a.Reason == ReasonSessionExpired && op.sequence != 0:
+	case op.losesSession(a) && op.sequence != 0:
 		return c.sessionExpired(now, random, op, a)
 	case a.Reason.Next() == outcome.Stop, op.isPinned() && a.Reason == ReasonNotLeader:
 		return c.stop(op, a.Reason)
@@ -109,7 +123,7 @@ func (c *Client) retryOrStop(now int64, random uint64, op *Operation, a *Answer)
 // sessionExpired continues the write under a new session, unless an earlier attempt may have taken
 // effect under the expired one.
 func (c *Client) sessionExpired(now int64, random uint64, op *Operation, a *Answer) Decision {
-	if op.session == c.session.id {
+	if c.isInSession(op) {
 		c.session = noSession
 	}
 	op.sequence = 0

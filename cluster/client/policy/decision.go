@@ -36,6 +36,8 @@ type Decision struct {
 	// the node is slow or dead. The caller reports when the node last named a leader in
 	// Traffic.ProbedAt.
 	Probe bool
+	// Epoch is the cluster that the attempt is meant for: see Client.Epochs.
+	Epoch uint32
 
 	Session, Sequence, Acknowledged uint64
 	Nonce                           [NonceBytes]byte

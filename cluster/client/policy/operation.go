@@ -33,6 +33,9 @@ type Operation struct {
 	Bytes int
 	// AttemptTime overrides Config.AttemptTime unless it is 0.
 	AttemptTime int64
+	// Epoch, unless it is 0, is the cluster whose lease or revision the operation refers to: see
+	// Client.Epochs. In an unrelated later cluster the operation ends with ReasonOtherCluster.
+	Epoch uint32
 	// Owner is free for the caller's use, for example to find its own state when Ready returns the
 	// operation.
 	Owner any
@@ -54,6 +57,8 @@ type Operation struct {
 	// session and sequence identify the write to the store, which deduplicates by them. They change
 	// only if no attempt so far had an unknown outcome.
 	session, sequence uint64
+	sessionEpoch      uint32 // the cluster of that session
+	sentEpoch         uint32 // the cluster of the last attempt
 	attempt           uint32 // number of the last attempt, from 1
 	// firstAttempt is the number of the first attempt that used the current session and sequence
 	// number or, while the session is being opened, that tried to open it. Answers to earlier
@@ -86,6 +91,7 @@ func (op *Operation) reset() {
 	*op = Operation{
 		Kind: op.Kind, Sessionless: op.Sessionless, Repeatable: op.Repeatable, Urgent: op.Urgent, Pinned: op.Pinned,
 		Node: op.Node, Deadline: op.Deadline, Bytes: op.Bytes, AttemptTime: op.AttemptTime, Owner: op.Owner,
+		Epoch: op.Epoch,
 	}
 }
 

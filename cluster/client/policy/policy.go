@@ -34,6 +34,11 @@
 // After an operation was done, call [Client.Locate] and [Client.Compare]. They ask for queries in
 // the background, by which the client follows the leader and leaves a slow node.
 //
+// # Clusters
+//
+// An address may lead to another cluster. Pass a node's members to [Client.Identified] before its
+// first use. If it is foreign, [Client.Surveyed] decides whether the client adopts that cluster.
+//
 // # Sequence numbers
 //
 // Each write takes the session's next sequence number and keeps it until the write is finished. No
@@ -143,6 +148,7 @@ type Client struct {
 	// (within Config.AttemptTime/promptFraction), which shows that the link was not congested.
 	promptSentAt [NodesMax]int64
 	comparison   comparison
+	identity     identity
 }
 
 // New returns a client that has sent nothing yet, or an error that names the invalid setting.
@@ -150,7 +156,9 @@ func New(config Config) (*Client, error) {
 	if err := config.validate(); err != nil {
 		return nil, err
 	}
-	return &Client{config: config, target: target{nodes: config.Nodes, leader: -1}}, nil
+	return &Client{
+		config: config, target: target{nodes: config.Nodes, leader: -1}, identity: identity{epoch: 1, firstEpoch: 1},
+	}, nil
 }
 
 // AddNode adds a node and returns its number. It returns false if NodesMax nodes are known.
@@ -262,14 +270,17 @@ func (c *Client) Close() (session uint64) {
 
 // proceed returns the next step of an operation that already counts against Config.InFlightMax.
 // That is another attempt, unless the operation must wait for a sequence number, or must end
-// because the client is closed, the deadline has passed, or its session has expired after an
-// attempt with an unknown outcome.
+// because the client is closed, the deadline has passed, the client has adopted another cluster, or
+// its session has expired after an attempt with an unknown outcome.
 func (c *Client) proceed(now int64, random uint64, op *Operation) Decision {
 	if c.closed {
 		return c.stop(op, ReasonClosed)
 	}
 	if op.Deadline != 0 && now >= op.Deadline {
 		return c.stopLate(op)
+	}
+	if c.isOfFormerCluster(op) {
+		return c.stop(op, ReasonOtherCluster)
 	}
 	if !c.needsSequence(op) {
 		return c.send(now, op)
@@ -291,7 +302,7 @@ func (c *Client) needsSequence(op *Operation) bool {
 	if !c.usesSession(op) {
 		return false
 	}
-	return op.sequence == 0 || op.session != c.session.id
+	return op.sequence == 0 || !c.isInSession(op)
 }
 
 // usesSession reports whether the operation is a write that belongs to a session.
@@ -318,7 +329,7 @@ func (c *Client) assignSequence(op *Operation) bool {
 	if !ok {
 		return false
 	}
-	op.session, op.sequence = c.session.id, sequence
+	op.session, op.sequence, op.sessionEpoch = c.session.id, sequence, c.identity.epoch
 	op.firstAttempt = op.attempt + 1
 	return true
 }
@@ -328,14 +339,14 @@ func (c *Client) assignSequence(op *Operation) bool {
 func (c *Client) send(now int64, op *Operation) Decision {
 	op.attempt++
 	op.state = stateSent
-	op.sentAt = now
+	op.sentAt, op.sentEpoch = now, c.identity.epoch
 	op.lastNode = c.target.node
 	if op.isPinned() {
 		op.lastNode = op.Node
 	}
 	op.tried |= 1 << op.lastNode
 	d := Decision{Action: Send, Node: op.lastNode, Attempt: op.attempt, At: c.AttemptEnd(op, Traffic{}),
-		Probe: op.doublings() > 0}
+		Probe: op.doublings() > 0, Epoch: op.sentEpoch}
 	switch {
 	case op.opening:
 		d.Action, d.Nonce = Open, c.nonce.bytes
@@ -376,7 +387,7 @@ func (c *Client) finish(op *Operation, d Decision) Decision {
 	if c.opener == op {
 		c.opener = nil
 	}
-	if op.sequence != 0 && op.session == c.session.id {
+	if op.sequence != 0 && c.isInSession(op) {
 		c.session.finish(op.sequence)
 	}
 	op.opening = false

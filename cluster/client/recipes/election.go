@@ -20,7 +20,7 @@ func Campaign(ctx context.Context, c *client.Client, name string, o Options) (Le
 }
 
 // Announce changes the leader's value. It fails with client.ErrLeaseLost if this client does not
-// lead any more.
+// lead any more, or with client.ErrOtherCluster.
 func (l Leadership) Announce(ctx context.Context, value []byte) error {
 	r, err := l.client.Txn().If(l.Holds()).Then(client.OpPut(l.key, value, client.WithLease(l.lease.ID()))).Commit(ctx)
 	if err == nil && !r.Succeeded {

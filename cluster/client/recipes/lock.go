@@ -33,7 +33,8 @@ func (e *HeldError) Is(target error) bool { return target == ErrHeld }
 // a slash.
 //
 // Lock continues through an outage of any length. A client whose lease expires meanwhile enters the
-// queue again, at its end. Only a permanent refusal, such as a denied permission, ends Lock early.
+// queue again, at its end. Only a permanent refusal, such as a denied permission or
+// client.ErrOtherCluster, ends Lock early.
 //
 // When the context ends, the error wraps the context's error. It also wraps a *HeldError if another
 // client has the lock, and otherwise the error of the request that failed.

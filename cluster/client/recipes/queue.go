@@ -136,11 +136,11 @@ func (p *queueEntry) predecessor(l queueSnapshot) (*client.KeyValue, error) {
 }
 
 // waitFor waits until a key has changed after the given revision. It also returns nil if that can't
-// be known, because the revision was compacted or the cluster replaced. A put counts as well as a
-// delete, because it may have detached the key from its lease.
+// be known, because the revision was compacted. A put counts as well as a delete, because it may
+// have detached the key from its lease.
 func (p *queueEntry) waitFor(ctx context.Context, key []byte, revision uint64) error {
 	for _, err := range p.client.WatchKey(ctx, key, client.Since(revision+1)) {
-		if errors.Is(err, client.ErrCompacted) || errors.Is(err, client.ErrOtherCluster) {
+		if errors.Is(err, client.ErrCompacted) {
 			return nil
 		}
 		return err
@@ -160,7 +160,7 @@ func (h Held) Revision() uint64 { return h.revision }
 // only while the lock is held.
 //
 //	c.Txn().If(lock.Holds()).Then(client.OpPut(key, value)).Commit(ctx)
-func (h Held) Holds() client.Compare { return client.CompareLease(h.key, "=", h.lease.ID()) }
+func (h Held) Holds() client.Compare { return h.lease.Owns(h.key) }
 
 // Key returns the holder's key in the queue.
 func (h Held) Key() []byte { return h.key }

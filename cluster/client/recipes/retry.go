@@ -19,7 +19,7 @@ const retryDelay = 250 * time.Millisecond
 // at the newest revision.
 func isTemporary(err error) bool {
 	if errors.Is(err, client.ErrLeaseLost) || errors.Is(err, client.ErrUnknown) {
-		return true
+		return !errors.Is(err, client.ErrOtherCluster)
 	}
 	refused, ok := errors.AsType[*client.RefusedError](err)
 	return ok && (refused.Reason.Next() != policy.Stop ||

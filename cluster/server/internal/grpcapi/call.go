@@ -291,7 +291,11 @@ func (c *callState) beginHandler(ctx context.Context, watchesRefused bool) error
 	if refused {
 		return errRefused
 	}
-	err := c.s.authorizeCall(ctx, c)
+	// The cluster is checked first: a client would take a foreign access list's refusal as final.
+	err := c.s.fail(ctx, c.checkCluster())
+	if err == nil {
+		err = c.s.authorizeCall(ctx, c)
+	}
 	if err != nil { // the refused call's message may never arrive completely
 		c.conn.closeUnlessUsed(c.s.BodyTimeout)
 		c.conn.uncount(c)

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
@@ -67,6 +68,8 @@ type nodeStatus struct {
 	members []*kvpb.Member
 	// unauthenticated is set if the node responded, but does not know the caller.
 	unauthenticated bool
+	// named is set if the user gave the address, and foreign if it leads to another cluster.
+	named, foreign bool
 }
 
 // clusterStatus is the result of `lockstep status`.
@@ -85,15 +88,16 @@ type clusterStatus struct {
 // no other node. The Go client is unsuitable for this, because it looks for any one working node.
 //
 // The error has the code exit.Unavailable if no node responds, and exit.Failure if no leader is
-// known or a node reports a contradiction; the status is valid in all cases. security comes from
-// client.SecurityOptions.
+// known, a node reports a contradiction or the endpoints belong to different clusters; the status
+// is valid in all cases. security comes from client.SecurityOptions.
 func queryCluster(ctx context.Context, endpoints []string, security []grpc.DialOption) (clusterStatus, error) {
 	if len(endpoints) == 0 {
 		return clusterStatus{}, exit.New(exit.Usage, "name a node with --endpoint", "no node to ask")
 	}
 	round := &statusQuery{dialOptions: security, queried: map[string]bool{}}
-	round.queryNodes(ctx, endpoints)
+	round.queryNodes(ctx, endpoints, nil)
 	round.group.Wait()
+	excludeForeign(round.statuses)
 	s := clusterStatus{Nodes: dedupeAndSort(round.statuses)}
 	s.computeLeaderAndLag()
 	s.findTrouble()
@@ -110,8 +114,9 @@ type statusQuery struct {
 }
 
 // queryNodes starts a goroutine for each address that was not queried yet. The members that a node
-// reports are queried in turn.
-func (r *statusQuery) queryNodes(ctx context.Context, addresses []string) {
+// reports are queried in turn, unless it is foreign to source, the node that has advertised the
+// addresses. source is nil for the user's addresses.
+func (r *statusQuery) queryNodes(ctx context.Context, addresses []string, source *nodeStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, address := range addresses {
@@ -119,9 +124,40 @@ func (r *statusQuery) queryNodes(ctx context.Context, addresses []string) {
 			continue
 		}
 		r.queried[address] = true
-		n := &nodeStatus{Endpoint: address}
+		n := &nodeStatus{Endpoint: address, named: source == nil}
 		r.statuses = append(r.statuses, n)
-		r.group.Go(func() { r.queryNodes(ctx, n.query(ctx, r.dialOptions)) })
+		r.group.Go(func() {
+			members := n.query(ctx, r.dialOptions)
+			if n.named || !source.instances().IsForeign(n.instances()) {
+				r.queryNodes(ctx, members, n)
+			}
+		})
+	}
+}
+
+func (n *nodeStatus) instances() policy.Instances { return policy.InstancesOf(n.members) }
+
+// excludeForeign replaces the status of each node that is not in the cluster of the first endpoint
+// with an error. The endpoints come first in nodes.
+func excludeForeign(nodes []*nodeStatus) {
+	var own policy.Instances
+	for range 2 { // a node that lags may be linked to the others only by a later one
+		for _, n := range nodes {
+			if !own.IsForeign(n.instances()) {
+				own = append(own, n.instances()...)
+			}
+		}
+	}
+	for _, n := range nodes {
+		if !own.IsForeign(n.instances()) {
+			continue
+		}
+		row := nodeStatus{Endpoint: n.Endpoint, named: n.named, foreign: true,
+			Error: "no answer: the node at this address belongs to another cluster"}
+		if n.named && len(n.Contradictions) > 0 { // they may explain why there are two clusters
+			row.Node, row.Contradictions = n.Node, n.Contradictions
+		}
+		*n = row
 	}
 }
 
@@ -134,7 +170,7 @@ func dedupeAndSort(answers []*nodeStatus) []nodeStatus {
 		if n.Error == "" && seen[n.Node] && !addsContradiction(nodes, n) {
 			continue
 		}
-		seen[n.Node] = n.Error == ""
+		seen[n.Node] = seen[n.Node] || n.Error == ""
 		nodes = append(nodes, *n)
 	}
 	sort.SliceStable(nodes, func(i, j int) bool {
@@ -222,6 +258,9 @@ func (s *clusterStatus) exitError() error {
 	case s.hasContradiction():
 		return exit.New(exit.Failure, "keep every data directory, and replace no node before you have resolved that",
 			"a node has a wrong data directory")
+	case slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.named && n.foreign }):
+		return exit.New(exit.Failure, "name only the nodes of one cluster with --endpoint",
+			"the addresses belong to different clusters")
 	case s.Leader == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.Waiting != "" }):
 		return exit.New(exit.Failure, "see why nodes wait to be replaced", "no leader is known")
 	case s.Leader == 0 && !slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.Term > 0 }):
@@ -304,8 +343,9 @@ not report it. ENGINE is the node's Raft library.
 
 Warnings below the table name each node that is slow, is being replaced, or waits to be replaced.
 
-The command exits with code 69 if no node responds, and with code 1 if no node knows a leader or a
-node reports a contradiction: evidence of a wrong data directory.`,
+The command exits with code 69 if no node responds, and with code 1 if no node knows a leader, the
+addresses in --endpoint belong to different clusters, or a node reports a contradiction: evidence
+of a wrong data directory.`,
 		Example: "  lockstep status\n  lockstep status --json --endpoint 10.0.0.1:9081",
 		RunE: func(c *cobra.Command, _ []string) error {
 			o, err := cli.ClientConfig(c)

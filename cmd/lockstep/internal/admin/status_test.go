@@ -99,6 +99,24 @@ func TestADeadNodeIsALineAtTheEnd(t *testing.T) {
 	require.Contains(t, s.Nodes[1].Error, "no answer")
 }
 
+func TestStatusShowsNoForeignNodeAsAMember(t *testing.T) {
+	own := &fakeNode{status: &kvpb.StatusResponse{Node: 1, Leader: 1, Term: 1}}
+	foreign := &fakeNode{status: &kvpb.StatusResponse{Node: 2, Leader: 2, Term: 9}}
+	joining := &fakeNode{status: &kvpb.StatusResponse{Node: 3}}
+	addresses := startFakes(t, own, foreign, joining)
+	own.members[0].Instance = []byte("own")
+	foreign.members, joining.members = []*kvpb.Member{{Node: 2, Instance: []byte("foreign")}}, nil
+
+	s, err := queryEndpoints(t, addresses[2], addresses[0])
+	require.NoError(t, err)
+	require.EqualValues(t, 1, s.Leader)
+	require.Empty(t, s.Nodes[1].Error, "a node without members is not foreign")
+	require.Contains(t, s.Nodes[2].Error, "belongs to another cluster")
+
+	_, err = queryEndpoints(t, addresses...)
+	require.ErrorContains(t, err, "different clusters")
+}
+
 func TestVerdicts(t *testing.T) {
 	_, err := queryEndpoints(t, closed.Address(t))
 	require.Equal(t, exit.Unavailable, exit.CodeOf(err))

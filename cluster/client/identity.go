@@ -1,0 +1,172 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
+)
+
+// This file keeps a client with its cluster; package policy has the rules. The client asks a node
+// for its members before it first uses the node. gRPC or a proxy may later connect the address to
+// another node unnoticed, so each call and stream also carries the identity, for the node to check.
+
+// instancesHeader is the name of the gRPC metadata that carries the cluster's identity.
+const instancesHeader = "lockstep-instances"
+
+var errForeignNode = status.Error(codes.Unavailable, "the node at this address belongs to another cluster")
+
+// identity is an immutable copy of what the policy knows of the client's cluster. An attempt keeps
+// the one that it began with, so that it can't carry a session into a cluster adopted meanwhile.
+type identity struct {
+	instances         string // the value of instancesHeader; empty if unknown
+	epoch, firstEpoch uint32 // see policy.Client.Epochs
+}
+
+// attach returns a context whose calls are refused by the nodes of other clusters.
+func (id *identity) attach(ctx context.Context) context.Context {
+	if id.instances == "" {
+		return ctx
+	}
+	return metadata.AppendToOutgoingContext(ctx, instancesHeader, id.instances)
+}
+
+// publishIdentity updates c.identity from the policy. The caller holds c.mu.
+func (c *Client) publishIdentity() {
+	id := &identity{instances: strings.Join(c.policy.Instances(), ",")}
+	id.epoch, id.firstEpoch = c.policy.Epochs()
+	c.identity.Store(id)
+}
+
+// verification is one check of a node's cluster, for which any number of calls may wait.
+type verification struct {
+	done chan struct{}
+	err  error // valid once done is closed
+}
+
+// verify returns nil if the node with that number has responded, and is not foreign. The check
+// continues after ctx has ended, so that a later attempt can use a distant node.
+func (c *Client) verify(ctx context.Context, number int) error {
+	n, v := c.nodeByNumber(number), &verification{done: make(chan struct{})}
+	c.mu.Lock()
+	if n.verification == nil && !c.closed {
+		n.verification = v
+		c.running.Go(func() {
+			v.err = c.identify(number)
+			c.mu.Lock()
+			defer c.mu.Unlock()
+			n.verification = nil
+			close(v.done)
+		})
+	}
+	shared := cmp.Or(n.verification, v)
+	c.mu.Unlock()
+	select {
+	case <-shared.done:
+		return shared.err
+	case <-ctx.Done():
+	case <-c.closing:
+	}
+	return status.Error(codes.Unavailable, "the node has not responded in time")
+}
+
+// verifyAttempt is the invocation that precedes an attempt on an unverified node. It sets the
+// call's answer only if the attempt can't be made.
+func verifyAttempt(ctx context.Context, n *node, req *call, d *policy.Decision) {
+	err := n.client.verify(ctx, d.Node)
+	if err == nil {
+		return
+	}
+	req.finishAttempt(err, false)
+	if d.Node >= n.client.named && !req.op.Pinned {
+		req.answer = policy.UnsentAnswer() // another cluster's access list must not end the call
+	}
+}
+
+// identify asks a node for its members. If the node is foreign, the named addresses decide whether
+// the client adopts that cluster.
+func (c *Client) identify(number int) error {
+	r, err := c.nodeByNumber(number).members(c.config.Timeout)
+	if status.Code(err) == codes.Unimplemented {
+		return nil
+	}
+	if err != nil || c.recordMembers(number, r) {
+		return err
+	}
+	c.survey()
+	if !c.recordMembers(number, r) {
+		return errForeignNode
+	}
+	return nil
+}
+
+// members asks the node for its members, whichever cluster it belongs to.
+func (n *node) members(timeout time.Duration) (*kvpb.MembersResponse, error) {
+	ctx, cancel := context.WithTimeout(n.client.context, timeout)
+	defer cancel()
+	return kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{})
+}
+
+// recordMembers passes a node's members to the policy. It returns false if the node is foreign.
+func (c *Client) recordMembers(number int, r *kvpb.MembersResponse) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	foreign := c.policy.Identified(number, r)
+	c.publishIdentity()
+	// Until a named address has responded, there is nothing to compare another address with.
+	compared := number < c.named || len(c.policy.Instances()) > 0
+	n := c.nodes[number]
+	n.member = r.Node
+	n.verified.Store(compared && !foreign && len(r.Members) > 0)
+	return !foreign
+}
+
+// survey asks all named addresses for their members, and may adopt their cluster.
+func (c *Client) survey() {
+	epoch := c.identity.Load().epoch
+	responses := make([]*kvpb.MembersResponse, c.named)
+	var group sync.WaitGroup
+	for i := range responses {
+		group.Go(func() { responses[i], _ = c.nodeByNumber(i).members(c.config.AttemptTimeout) })
+	}
+	group.Wait()
+	// With both locks held, the leases are lost before any call can reach an unrelated cluster.
+	c.keeper.mu.Lock()
+	defer c.keeper.mu.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if epoch != c.identity.Load().epoch || c.closed || !c.policy.Surveyed(c.now(), responses) {
+		return
+	}
+	for _, n := range c.nodes {
+		n.verified.Store(false)
+	}
+	c.publishIdentity()
+	if epoch < c.identity.Load().firstEpoch {
+		c.keeper.markAllLost(ErrOtherCluster)
+	}
+	c.wakeReady()
+}
+
+// reachedAt returns the number of the address at which the member with that id has responded. The
+// client prefers it to the advertised one, which may lead elsewhere. The caller holds c.mu.
+func (c *Client) reachedAt(member uint64) (int, bool) {
+	number := slices.IndexFunc(c.nodes, func(n *node) bool { return n.member == member && n.verified.Load() })
+	return number, member != 0 && number >= 0
+}
+
+// namesLease reports whether a transaction compares or attaches a lease at its top level.
+func namesLease(t *kvpb.Transaction) bool {
+	compares := func(c *kvpb.Compare) bool { return c.GetTarget() == kvpb.CompareTarget_COMPARE_TARGET_LEASE }
+	attaches := func(op *kvpb.TxnOperation) bool { return op.GetPut().GetLease() != 0 }
+	return slices.ContainsFunc(t.GetCompares(), compares) || slices.ContainsFunc(t.GetSuccess(), attaches) ||
+		slices.ContainsFunc(t.GetFailure(), attaches)
+}

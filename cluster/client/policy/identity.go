@@ -1,0 +1,163 @@
+package policy
+
+import (
+	"bytes"
+	"encoding/hex"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+const (
+	// adoptNanos is how long all named addresses that respond must show another cluster before the
+	// client adopts it without a majority of them.
+	adoptNanos = 30_000_000_000
+	// formerInstancesMax bounds the instances of former members that a client remembers. A node
+	// that lags may know only those.
+	formerInstancesMax = 8
+	// restoreJump is a rise of the revision that only a restore causes: half of kv.RestoreGap.
+	restoreJump = 500_000_000_000
+)
+
+// Instances is the identity of a cluster: the random ids of its members' data directories, in
+// hexadecimal. Names, node ids and addresses won't do, since two clusters may have the same ones.
+type Instances []string
+
+// InstancesOf returns the instances of a node's members. It is empty if the node knows none.
+func InstancesOf(members []*kvpb.Member) (list Instances) {
+	for _, m := range members {
+		if len(bytes.Trim(m.GetInstance(), "\x00")) > 0 {
+			list = append(list, hex.EncodeToString(m.Instance))
+		}
+	}
+	return list
+}
+
+// Shares reports whether the two lists have an instance in common, and so are of one cluster.
+func (a Instances) Shares(b Instances) bool {
+	return slices.ContainsFunc(a, func(instance string) bool { return slices.Contains(b, instance) })
+}
+
+// IsForeign reports whether the two lists are of different clusters. An empty list is unknown, and
+// never foreign.
+func (a Instances) IsForeign(b Instances) bool { return len(a) > 0 && len(b) > 0 && !a.Shares(b) }
+
+// identity is what a client knows of its cluster.
+type identity struct {
+	instances Instances             // newest first; empty until a named address has shown some
+	last      *kvpb.MembersResponse // the last response of a node of this cluster
+	// epoch starts at 1, and rises each time that the client adopts a cluster. The clusters of the
+	// epochs from firstEpoch on continue each other's data. Invariant: firstEpoch <= epoch.
+	epoch, firstEpoch uint32
+	// candidate is the other cluster that every survey since candidateAt has found, and no other.
+	candidate   Instances
+	candidateAt int64
+}
+
+// Instances returns the identity of the client's cluster. Send it with every request, so that a
+// node of another cluster refuses the request.
+func (c *Client) Instances() Instances { return c.identity.instances }
+
+// Epochs returns the number of the client's cluster, which rises with each adoption, and the first
+// number whose leases and revisions still have a meaning. See Operation.Epoch.
+func (c *Client) Epochs() (current, first uint32) { return c.identity.epoch, c.identity.firstEpoch }
+
+// Identified records a node's members, and reports whether the node is foreign. Then send it no
+// operation, and call Surveyed. The first identity comes only from a named address, which is one
+// of the initial Config.Nodes.
+func (c *Client) Identified(node int, r *kvpb.MembersResponse) (foreign bool) {
+	id, list := &c.identity, InstancesOf(r.GetMembers())
+	named := node < c.config.Nodes
+	isFirst := named && len(id.instances) == 0
+	if !isFirst && !id.instances.Shares(list) {
+		return id.instances.IsForeign(list)
+	}
+	limit := len(list) + formerInstancesMax
+	for _, instance := range id.instances {
+		if len(list) < limit && !slices.Contains(list, instance) {
+			list = append(list, instance)
+		}
+	}
+	id.instances, id.last = list, r
+	if named {
+		id.candidate = nil
+	}
+	return false
+}
+
+// Surveyed takes the members that each named address has just reported, or nil for one that did not
+// respond, and reports whether the client has adopted another cluster. It does so if more than half
+// of the addresses show that cluster, or all that show any have shown it for adoptNanos.
+func (c *Client) Surveyed(now int64, responses []*kvpb.MembersResponse) (adopted bool) {
+	var lists []Instances
+	for _, r := range responses {
+		if list := InstancesOf(r.GetMembers()); len(list) > 0 {
+			lists = append(lists, list)
+		}
+	}
+	id := &c.identity
+	for _, r := range responses {
+		list := InstancesOf(r.GetMembers())
+		if !id.instances.IsForeign(list) {
+			continue
+		}
+		votes := len(slices.DeleteFunc(slices.Clone(lists), list.IsForeign))
+		unanimous := votes == len(lists)
+		if !unanimous || !id.candidate.Shares(list) {
+			id.candidate, id.candidateAt = list, now
+		}
+		if 2*votes > c.config.Nodes || now-id.candidateAt >= adoptNanos {
+			c.adopt(r)
+			return true
+		}
+		if unanimous {
+			return false
+		}
+	}
+	id.candidate = nil
+	return false
+}
+
+// adopt moves the client to the cluster of the response r. It drops the session, whose id another
+// client may have there, and the Raft term, which may be lower there.
+func (c *Client) adopt(r *kvpb.MembersResponse) {
+	id := &c.identity
+	id.epoch++
+	if !continues(id.last, r) {
+		id.firstEpoch = id.epoch
+	}
+	id.instances, id.last, id.candidate = InstancesOf(r.Members), r, nil
+	c.session = noSession
+	c.target.term = 0
+}
+
+// continues reports whether a cluster has the data of an earlier one, with which it shares no
+// instance: it was restored from a backup, or all members were replaced while the client was idle.
+func continues(before, after *kvpb.MembersResponse) bool {
+	if after.Revision == nil {
+		return true // an earlier release refuses nothing, so it may have the client's leases
+	}
+	if after.GetRevision() > before.GetRevision()+restoreJump {
+		return true
+	}
+	for _, old := range before.Members {
+		succeeds := func(m *kvpb.Member) bool { return m.Node == old.Node && m.Successor }
+		if !slices.Contains(after.Removed, old.Node) && !slices.ContainsFunc(after.Members, succeeds) {
+			return false
+		}
+	}
+	return after.GetRevision() >= before.GetRevision()
+}
+
+// isOfFormerCluster reports whether the operation must not be sent to the client's cluster, because
+// it refers to an unrelated earlier one, or may have taken effect there.
+func (c *Client) isOfFormerCluster(op *Operation) bool {
+	first := c.identity.firstEpoch
+	return op.Epoch != 0 && op.Epoch < first || op.unknown && op.sentEpoch < first
+}
+
+// isInSession reports whether the operation's sequence number is of the open session. The id alone
+// does not show that, since every new cluster counts its sessions from 1.
+func (c *Client) isInSession(op *Operation) bool {
+	return op.session == c.session.id && op.sessionEpoch == c.identity.epoch
+}
