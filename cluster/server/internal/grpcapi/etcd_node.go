@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/etcd"
@@ -127,7 +128,7 @@ func (n etcdNode) Backup(ctx context.Context, send func(part []byte, total uint6
 			return n.s.failOrContext(ctx, f)
 		}
 		index = n.Machine().Applied()
-		n.s.Logger.Warn("snapshot for a client of etcd's API may lack acknowledged writes: "+
+		n.s.Log.Limited(slog.LevelWarn, "snapshot for a client of etcd's API may lack acknowledged writes: "+
 			"no quorum confirmed that this node is current", "reason", service.ReasonName(f.Reason), "index", index)
 	}
 	return n.s.sendBackup(ctx, index, func(r *kvpb.BackupResponse) error { return send(r.Data, r.TotalBytes) })

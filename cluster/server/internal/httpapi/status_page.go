@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"log/slog"
 	"math"
 	"net/http"
 	"slices"
@@ -29,7 +30,7 @@ func (s *Server) serveAdminRoot(w http.ResponseWriter, r *http.Request) {
 	h.Set("Referrer-Policy", "no-referrer")
 	var page bytes.Buffer
 	if err := statuspage.Write(&page, s.readStatus(r), s.History); err != nil {
-		s.Logger.Error("the status page can't be rendered", "error", err.Error())
+		s.Log.Limited(slog.LevelError, "the status page can't be rendered", "error", err.Error())
 		http.Error(w, "the status page can't be rendered: see the node's log", http.StatusInternalServerError)
 		return
 	}

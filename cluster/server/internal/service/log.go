@@ -5,24 +5,18 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster/loglimit"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 )
 
 // HeaderRequestID is the HTTP header, and the gRPC metadata key, of a request's id in the log.
 const HeaderRequestID = "X-Request-Id"
-
-// warningsPerSecond bounds the log lines about failed requests, so that an outage does not fill a
-// disk with them.
-const warningsPerSecond = 10
 
 // requestIDBytesMax bounds a request id that is accepted from a client.
 const requestIDBytesMax = 128
@@ -33,42 +27,51 @@ type RequestLog struct {
 	prefix string // of generated request ids
 	number atomic.Uint64
 
-	warnings, denials loglimit.Limiter // separate, so that an outage hides no denial
-	// The first denial of a client in each second is logged besides those that denials admits.
-	// Unknown clients are kept apart, so that many addresses hide no client of the access list.
-	deniedKnown, deniedUnknown recentClients
+	// These are separate, so that an outage hides no denial, and many addresses hide no client of
+	// the access list.
+	failures, deniedKnown, deniedUnknown repeatLimiter
 }
 
-// recentClientsMax bounds a recentClients, and so the lines per second that it adds to the log.
-const recentClientsMax = 50
+const (
+	// repeatsPerMinute bounds the log lines about one subject, so that neither an outage nor a
+	// client that repeats a request fills a disk.
+	repeatsPerMinute = 5
+	// subjectsMax bounds the memory of a repeatLimiter. Further subjects count as a single one.
+	subjectsMax = 1000
+)
 
-// recentClients is the set of clients that were added in the current second.
-type recentClients struct {
-	mu      sync.Mutex
-	since   time.Time
-	clients []any
+// repeatLimiter rate-limits log lines for each subject, so that a frequent one hides no other.
+type repeatLimiter struct {
+	mu         sync.Mutex
+	since      time.Time   // start of the current minute
+	lines      map[any]int // admitted in that minute, by subject
+	suppressed int
 }
 
-// add reports whether it has added a client, which it does if the client is new and there is room.
-func (r *recentClients) add(now time.Time, client any) bool {
+// admit reports whether a line about a subject may be written and, if so, how many lines about any
+// subject were suppressed since the last admitted one.
+func (r *repeatLimiter) admit(now time.Time, subject any) (suppressed int, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if now.Sub(r.since) >= time.Second {
-		r.since, r.clients = now, r.clients[:0]
+	if now.Sub(r.since) >= time.Minute {
+		r.since, r.lines = now, map[any]int{}
 	}
-	if len(r.clients) == recentClientsMax || slices.Contains(r.clients, client) {
-		return false
+	if len(r.lines) >= subjectsMax && r.lines[subject] == 0 {
+		subject = nil
 	}
-	r.clients = append(r.clients, client)
-	return true
+	if r.lines[subject] == repeatsPerMinute {
+		r.suppressed++
+		return 0, false
+	}
+	r.lines[subject]++
+	suppressed, r.suppressed = r.suppressed, 0
+	return suppressed, true
 }
 
 // newRequestLog returns a log whose request ids include the start time, so that they differ between
 // restarts.
 func newRequestLog(logger *slog.Logger, node uint64, start time.Time) *RequestLog {
-	return &RequestLog{Logger: logger, prefix: fmt.Sprintf("n%d-%x-", node, start.UnixMilli()),
-		warnings: loglimit.Limiter{Every: time.Second, Lines: warningsPerSecond},
-		denials:  loglimit.Limiter{Every: time.Second, Lines: warningsPerSecond}}
+	return &RequestLog{Logger: logger, prefix: fmt.Sprintf("n%d-%x-", node, start.UnixMilli())}
 }
 
 // RequestID returns the client's request id if it is safe to log, and otherwise generates one.
@@ -101,23 +104,24 @@ func (l *RequestLog) Failure(o Origin, f *Failure) {
 	if f.Status < http.StatusInternalServerError {
 		return
 	}
-	if suppressed, ok := l.admit(time.Now()); ok {
-		l.warn("request failed", suppressed, "request", l.RequestID(o.RequestID),
+	if suppressed, ok := l.failures.admit(time.Now(), [...]any{o.Transport, o.Method, f.Reason}); ok {
+		l.write(slog.LevelWarn, "request failed", suppressed, "request", l.RequestID(o.RequestID),
 			"transport", o.Transport.String(), "method", o.Method.String(), "reason", ReasonName(f.Reason))
 	}
 }
 
-// admit reports whether the rate limit allows another warning, and how many it suppressed since the
-// last one.
-func (l *RequestLog) admit(now time.Time) (suppressed int, ok bool) {
-	return l.warnings.Admit(now, "")
+// Limited logs a line that any request may cause, within the rate limit for its message.
+func (l *RequestLog) Limited(level slog.Level, message string, args ...any) {
+	if suppressed, ok := l.failures.admit(time.Now(), message); ok {
+		l.write(level, message, suppressed, args...)
+	}
 }
 
-func (l *RequestLog) warn(message string, suppressed int, args ...any) {
+func (l *RequestLog) write(level slog.Level, message string, suppressed int, args ...any) {
 	if suppressed > 0 {
 		args = append(args, "suppressed", suppressed)
 	}
-	l.Logger.Warn(message, args...)
+	l.Logger.Log(context.Background(), level, message, args...)
 }
 
 // Denied logs that the access list refused a caller, without key or value, and returns f. It does
@@ -141,24 +145,18 @@ func (l *RequestLog) Denied(o Origin, f *Failure) *Failure {
 		if o.RequestID != "" {
 			args = append(args, "request", o.RequestID)
 		}
-		l.warn("request denied", suppressed, args...)
+		l.write(slog.LevelWarn, "request denied", suppressed, args...)
 	}
 	return f
 }
 
-// admitDenial is admit for a denial. A client that repeats a request uses up only the lines that
-// all clients share, and not the first line of another client.
+// admitDenial applies the rate limit for a caller's denials.
 func (l *RequestLog) admitDenial(o Origin, now time.Time) (suppressed int, ok bool) {
 	if o.Grant != nil {
-		ok = l.deniedKnown.add(now, o.Grant.Name)
-	} else { // the clients of a proxy share an address, so use what else distinguishes them
-		isLogin := o.Method == MethodAuthenticate
-		ok = l.deniedUnknown.add(now, [...]any{admission.ClientOf(nil, o.Address), o.Certificate, isLogin})
+		return l.deniedKnown.admit(now, [...]any{o.Grant.Name, o.Method})
 	}
-	if ok {
-		return 0, true
-	}
-	return l.denials.Admit(now, "")
+	// The clients of a proxy share an address, so use what else distinguishes them.
+	return l.deniedUnknown.admit(now, [...]any{admission.ClientOf(nil, o.Address), o.Certificate, o.Method})
 }
 
 // warnOfAccessList logs the likely mistakes in an access list, now and after each reload.
@@ -172,10 +170,12 @@ func (l *RequestLog) warnOfAccessList(list *access.List) {
 	warn()
 }
 
-// Panic logs a panic in a handler. It is not rate-limited.
+// Panic logs a panic in a handler.
 func (l *RequestLog) Panic(id string, t Transport, k Method, value any, stack []byte) {
-	l.Logger.Error("panic in a request handler", "request", id, "transport", t.String(), "method", k.String(),
-		"panic", fmt.Sprint(value), "stack", string(stack))
+	if suppressed, ok := l.failures.admit(time.Now(), [...]any{t, k, "panic"}); ok {
+		l.write(slog.LevelError, "panic in a request handler", suppressed, "request", id, "transport", t.String(),
+			"method", k.String(), "panic", fmt.Sprint(value), "stack", string(stack))
+	}
 }
 
 // IsUnreserved reports whether c never needs escaping in a URI (RFC 3986, section 2.3).

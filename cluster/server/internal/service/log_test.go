@@ -1,28 +1,40 @@
 package service
 
 import (
+	"log/slog"
 	"net/netip"
+	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/stretchr/testify/require"
 )
 
-func TestWarningsAreLimited(t *testing.T) {
-	l := newRequestLog(nil, 1, time.Time{})
-	second := time.Unix(100, 0)
-	for range warningsPerSecond {
-		_, ok := l.admit(second)
-		require.True(t, ok)
+func TestRepeatedLinesAreLimitedAndCounted(t *testing.T) {
+	for name, log := range map[string]func(*RequestLog){
+		"denial":  func(l *RequestLog) { l.Denied(Origin{}, FailInvalid) },
+		"failure": func(l *RequestLog) { l.Failure(Origin{}, FailNoLeader) },
+		"panic":   func(l *RequestLog) { l.Panic("id", OverEtcd, MethodGet, "bug", nil) },
+		"other":   func(l *RequestLog) { l.Limited(slog.LevelWarn, "text") },
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			var out strings.Builder
+			l := newRequestLog(slog.New(slog.NewTextHandler(&out, nil)), 1, time.Now())
+			for range 601 {
+				log(l)
+				time.Sleep(100 * time.Millisecond)
+			}
+			require.Equal(t, repeatsPerMinute+1, strings.Count(out.String(), "\n"), name)
+			require.Contains(t, out.String(), "suppressed=595\n", name)
+			for range 100 {
+				log(l)
+			}
+			l.Failure(Origin{}, FailStopping)
+			require.Contains(t, out.String(), "reason=STOPPING", name)
+		})
 	}
-	for range 3 {
-		_, ok := l.admit(second)
-		require.False(t, ok)
-	}
-	suppressed, ok := l.admit(second.Add(time.Second))
-	require.True(t, ok)
-	require.Equal(t, 3, suppressed)
 }
 
 func TestRepeatedDenialsHideNoOthers(t *testing.T) {
@@ -38,19 +50,19 @@ func TestRepeatedDenialsHideNoOthers(t *testing.T) {
 	named := func(name string) Origin { return Origin{Grant: &access.Grant{Name: name}} }
 	proxy := netip.MustParseAddr("192.0.2.1")
 	for range 2 {
-		require.Equal(t, 1+warningsPerSecond, logged(named("noisy"), 1000))
+		require.Equal(t, repeatsPerMinute, logged(named("noisy"), 1000))
 		others := []Origin{named("quiet"), {Address: proxy}, {Address: proxy, Certificate: "new"},
-			{Address: proxy, Method: MethodAuthenticate}}
+			{Address: proxy, Method: MethodAuthenticate}, {Grant: named("noisy").Grant, Method: MethodWatch}}
 		for _, o := range others {
-			require.Equal(t, 1, logged(o, 1000), "%+v", o)
+			require.Equal(t, repeatsPerMinute, logged(o, 1000), "%+v", o)
 		}
 		lines := 0
 		for i, address := 0, proxy.Next(); i < 10_000; i, address = i+1, address.Next() {
 			lines += logged(Origin{Address: address}, 1)
 		}
-		require.Equal(t, recentClientsMax-3, lines)
-		require.Len(t, l.deniedUnknown.clients, recentClientsMax)
+		require.Equal(t, subjectsMax-3+repeatsPerMinute, lines)
+		require.Len(t, l.deniedUnknown.lines, subjectsMax+1)
 		require.Equal(t, 1, logged(named("late"), 1), "unknown clients hide none of the list")
-		now = now.Add(time.Second)
+		now = now.Add(time.Minute)
 	}
 }

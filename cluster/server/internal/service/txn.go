@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"time"
+	"log/slog"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
@@ -81,10 +81,8 @@ const SubmessageBytes = 256
 // LogTxnTooLarge logs the limits on transactions after etcd's API has refused one as too large. Its
 // error can't name them, because clients compare the text.
 func (s *Service) LogTxnTooLarge(o Origin) {
-	if suppressed, ok := s.Log.admit(time.Now()); ok {
-		s.Log.warn("transaction refused as too large: for a branch raise server.etcd-txn-operations-max, "+
-			"for the total run `lockstep kv limits --txn-operations-max`", suppressed,
-			"transport", o.Transport.String(), "branch-max", s.EtcdTxnOperationsMax,
-			"total-max", s.currentLimits().TxnOperations)
-	}
+	s.Log.Limited(slog.LevelWarn, "transaction refused as too large: for a branch raise "+
+		"server.etcd-txn-operations-max, for the total run `lockstep kv limits --txn-operations-max`",
+		"transport", o.Transport.String(), "branch-max", s.EtcdTxnOperationsMax,
+		"total-max", s.currentLimits().TxnOperations)
 }
