@@ -179,6 +179,10 @@ func TestEtcdsProbes(t *testing.T) {
 			"/readyz/non_learner": "200 ok", "/readyz/data_corruption": "200 ok",
 			"/readyz?verbose": "200 [+]serializable_read ok\n[+]linearizable_read ok\nok"})
 
+		for _, request := range []string{"OPTIONS /", "OPTIONS /health", "HEAD /health", "POST /metrics"} {
+			require.Regexp(t, `^200`, g.call(request, ""), request)
+		}
+
 		g.node.set(func(s *cluster.Status) { s.Contradictions = make([]cluster.Contradiction, 1) })
 		require.Regexp(t, `^503 .*contradiction`, g.call("GET /readyz/data_corruption", ""))
 
@@ -194,6 +198,7 @@ func TestEtcdsProbes(t *testing.T) {
 		expect(map[string]string{"/health": `503 {"health":"false","reason":"RAFT NO LEADER"}`,
 			"/health?serializable=true": healthy, "/livez": "200 ok", "/readyz?exclude=linearizable_read": "200 ok",
 			"/readyz": "503 [+]serializable_read ok\n[-]linearizable_read failed: no leader known"})
+		require.Regexp(t, `^200`, g.call("OPTIONS /health", ""))
 	})
 }
 
@@ -204,6 +209,7 @@ func TestOnlyProbesAreServedBeforeTheNodeWasReady(t *testing.T) {
 	overEachProtocol(t, false, notReady, func(t *testing.T, g *gatewayClient) {
 		const stale = `{"key":"YQ==","serializable":true}`
 		require.Equal(t, "200 ok", g.call("GET /livez", ""))
+		require.Regexp(t, `^503`, g.call("OPTIONS /", ""))
 		require.Regexp(t, `^503 {"code":14,`, g.call("POST /v3/kv/range", stale))
 		conn := g.dial(g.security...)
 		conn.Connect()

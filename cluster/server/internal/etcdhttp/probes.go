@@ -17,7 +17,7 @@ import (
 // newPages returns the handlers of all paths outside the gateway. As in etcd, they need no token.
 func (s *server) newPages() *http.ServeMux {
 	mux := http.NewServeMux()
-	mux.Handle("GET /metrics", s.withinBudget(s.EtcdMetricsHandler()))
+	mux.Handle("/metrics", s.withinBudget(s.EtcdMetricsHandler()))
 	mux.HandleFunc("GET /version", serveVersion)
 	mux.HandleFunc("GET /health", s.serveHealth)
 	serializable, linearizable := check{"serializable_read", s.whyNoLocalRead}, check{"linearizable_read", s.whyNoRead}
@@ -42,6 +42,18 @@ func (x *exchange) servePage() {
 	}
 	x.limitWriteTime()
 	x.s.pages.ServeHTTP(x.w, x.r)
+}
+
+// serveOptions responds to OPTIONS, with which HAProxy probes by default. As in etcd, every path
+// succeeds once the node has begun to serve, whatever its health is.
+func (x *exchange) serveOptions() {
+	why := x.s.UnreadyReason() // this may close WasReady
+	select {
+	case <-x.s.WasReady:
+		x.writeHeader(http.StatusOK)
+	default:
+		x.refuse(http.StatusServiceUnavailable, why)
+	}
 }
 
 // metricsPageBytes estimates the memory of the gathered series while they are sent.

@@ -73,6 +73,8 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request) (authorized bool)
 		x.writeHeader(http.StatusNoContent)
 	case !s.IsOriginAllowed(r):
 		x.refuse(http.StatusForbidden, service.FailCrossOrigin.Detail)
+	case r.Method == http.MethodOptions:
+		x.serveOptions()
 	case isRoute && r.Method == http.MethodPost:
 		x.invoke(route)
 	case isRoute:
