@@ -23,6 +23,7 @@ type etcdWatcher struct {
 	*etcdClient
 	watches []*etcdWatch // all that it wants
 	stream  *etcdWatchStream
+	streams int // how many it has opened
 }
 
 // etcdWatch is a watch across streams.
@@ -40,6 +41,7 @@ type etcdWatch struct {
 type etcdWatchStream struct {
 	*etcdCall
 	requiresLeader bool
+	staysOnNode    bool              // it has neither require-leader nor the version of clientv3
 	creating       []*etcdWatch      // whose requests have no response yet, in order
 	used, canceled []int64           // the IDs that watches had, and those that were canceled
 	fragments      *pb.WatchResponse // the first fragments of a response, merged, or nil
@@ -121,7 +123,12 @@ func (c *etcdWatcher) connect() {
 	if s.requiresLeader {
 		ctx = metadata.NewIncomingContext(ctx,
 			metadata.Pairs(rpctypes.MetadataRequireLeaderKey, rpctypes.MetadataHasLeader))
+	} else if c.streams%2 == 0 {
+		ctx = metadata.NewIncomingContext(ctx, metadata.Pairs(rpctypes.MetadataClientAPIVersionKey, "3.7"))
+	} else {
+		s.staysOnNode = true
 	}
+	c.streams++
 	s.onResponse = func(response any) {
 		r := response.(*pb.WatchResponse)
 		c.emitResponse(r)
@@ -216,6 +223,7 @@ func (c *etcdWatcher) receiveCreated(s *etcdWatchStream, r *pb.WatchResponse) (w
 	w := s.creating[0]
 	s.creating = s.creating[1:]
 	q, header := w.Request, r.Header.Revision
+	mayLag := s.staysOnNode && s.Disturbed // the read barrier may have failed
 	invalid := q.StartRevision < 0 ||
 		len(q.RangeEnd) > 0 && string(q.RangeEnd) != "\x00" && bytes.Compare(q.Key, q.RangeEnd) >= 0
 	switch {
@@ -224,7 +232,7 @@ func (c *etcdWatcher) receiveCreated(s *etcdWatchStream, r *pb.WatchResponse) (w
 		return ""
 	case r.Canceled, invalid, q.WatchId != 0 && r.WatchId != q.WatchId,
 		slices.ContainsFunc(c.watches, func(o *etcdWatch) bool { return o.isOpen && o.id == r.WatchId }),
-		header > c.history.Revision(), header < w.requestedAt && q.StartRevision == 0:
+		header > c.history.Revision(), header < w.requestedAt && q.StartRevision == 0 && !mayLag:
 		return fmt.Sprintf("the request %s, sent at revision %d, gets the response %s",
 			etcdmodel.Describe(q), w.requestedAt, etcdmodel.Describe(r))
 	}
@@ -242,6 +250,9 @@ func (c *etcdWatcher) forget(w *etcdWatch) {
 }
 
 func (c *etcdWatcher) pendingWork() string {
+	if s := c.stream; s != nil && s.staysOnNode && s.server != nil && s.server.p.permanentFault != "" {
+		return "" // its node never catches up
+	}
 	for _, w := range c.watches {
 		if !w.isOpen {
 			return c.name + " waits for a watch to be created"

@@ -17,6 +17,7 @@ type etcdHubWatcher struct {
 	id, from   uint64
 	batch      *watch.Batch // that Next has not returned yet
 	needsReady bool         // Next has returned a batch, and the hub does not know that yet
+	local      bool         // see watch.Request.Local
 	unready    bool         // the node has ended the watch, since it has not been ready for long
 }
 
@@ -26,11 +27,13 @@ func (s *etcdServer) Watch(ctx context.Context, r watch.Request) (etcd.Watcher, 
 			return nil, err
 		}
 	}
-	if err := s.Linearize(ctx); err != nil {
-		return nil, err
+	if !r.Local {
+		if err := s.Linearize(ctx); err != nil {
+			return nil, err
+		}
 	}
 	s.call.checkAwaitedKey(&r)
-	h := &etcdHubWatcher{call: s.call, ctx: ctx, from: r.From}
+	h := &etcdHubWatcher{call: s.call, ctx: ctx, from: r.From, local: r.Local}
 	var err error
 	if h.id, err = s.p.subscribeToHub(r, h); err != nil {
 		return nil, s.disturb(policy.ReasonWatchersFull)
@@ -86,7 +89,7 @@ func (h *etcdHubWatcher) Close() {
 func (s *etcdServer) endWatchesIfUnready() {
 	if p := s.p; len(s.watchers) > 0 && p.watchServer.unready.Over(p.clock.now(p.w.now), s.node.Status().Ready) {
 		for _, h := range s.watchers {
-			h.unready = true
+			h.unready = !h.local
 			h.call.wake(0)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/metadata"
 
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/watch"
@@ -176,7 +177,14 @@ func (w *watchStream) subscribe(ctx context.Context, q *pb.WatchCreateRequest) (
 	if err := w.upgradeDataVersion(ctx); err != nil {
 		return nil, 0, err
 	}
-	changes, err := w.node.Watch(ctx, WatchRequest(q))
+	r := WatchRequest(q)
+	r.Local = staysOnNode(ctx)
+	if r.Local {
+		// Without a quorum the watch begins at this node's revision, as in etcd. An error would end
+		// the stream's other watches, and waiting would hold up its later requests.
+		_ = w.node.Linearize(ctx)
+	}
+	changes, err := w.node.Watch(ctx, r)
 	if err != nil {
 		return nil, w.Machine().Revision(), err
 	}
@@ -186,6 +194,14 @@ func (w *watchStream) subscribe(ctx context.Context, q *pb.WatchCreateRequest) (
 		return nil, w.Machine().Revision(), err
 	}
 	return changes, first.Revision, nil
+}
+
+// staysOnNode reports whether a client keeps its watches while the node has no leader or lags. Many
+// clients never resume a stream that has ended. clientv3, which sends its version, does resume, and
+// may reach a node that has the changes.
+func staysOnNode(ctx context.Context) bool {
+	isClientv3 := len(metadata.ValueFromIncomingContext(ctx, rpctypes.MetadataClientAPIVersionKey)) > 0
+	return !isClientv3 && !requiresLeader(ctx)
 }
 
 // isResumable reports whether a watch that failed can resume on another node, or on this one later.

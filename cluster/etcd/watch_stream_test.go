@@ -40,6 +40,7 @@ func newScriptedWatches(t *testing.T) *scriptedWatches {
 
 func (s *scriptedWatches) Context() context.Context         { return s.t.Context() }
 func (s *scriptedWatches) Admit(context.Context, any) error { return nil }
+func (s *scriptedWatches) Linearize(context.Context) error  { return nil }
 func (s *scriptedWatches) Draining() <-chan struct{}        { return nil }
 
 func (s *scriptedWatches) Watch(ctx context.Context, r watch.Request) (Watcher, error) {

@@ -233,7 +233,7 @@ func (l *loop) Respond(r *replica.Response) {
 
 // publishStatus updates the status that other goroutines read. It does so if tick is set (a Raft
 // tick is due), if the role or membership has changed, or if statusInterval has passed since the
-// last update. It then also cancels all watches if the node has been unready for too long, and logs
+// last update. It then also cancels watches if the node has been unready for too long, and logs
 // when the disk starts or stops hanging.
 func (l *loop) publishStatus(now int64, tick bool) {
 	if !tick && l.statusAt != 0 && now-l.statusAt < int64(statusInterval) {

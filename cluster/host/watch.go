@@ -21,6 +21,9 @@ type watchDispatcher struct {
 	wake        chan struct{} // capacity 1
 	hasWatchers atomic.Bool   // without watchers the event loop need not wake the dispatcher
 	revision    uint64        // the last revision that onApplied saw; only the event loop uses it
+	// needsContact is set when a watch begins that is not local. Without it, the event loop would
+	// visit all local watchers on each tick of an outage.
+	needsContact atomic.Bool
 	// membership has raft's ids, and so also the instances that Host.Status omits during and after
 	// a replacement. It is nil until the event loop starts.
 	membership atomic.Pointer[cluster.Membership]
@@ -38,28 +41,31 @@ func newWatchDispatcher(max int) *watchDispatcher {
 	}
 }
 
-// cancelAllUnready cancels all watches because the node has lost contact with the cluster.
+// cancelAllUnready cancels the watches that need contact with the cluster, which the node has lost.
 func (w *watchDispatcher) cancelAllUnready() {
-	if w.hasWatchers.Load() {
+	if w.needsContact.Swap(false) {
 		w.cancelAll(false)
 	}
 }
 
-// cancelAll ends all watches, which their clients can resume on another node. stopped means that
-// this node is stopping, so that new watches are refused too. cancelAll closes each watcher's own
-// channel. A shared channel would be simpler, but a thousand goroutines that select on it would
-// contend for its lock on every event.
+// cancelAll ends watches, which their clients can resume on another node. stopped means that this
+// node is stopping, so that local watches end too, and new ones are refused. cancelAll closes each
+// watcher's own channel. A shared channel would be simpler, but a thousand goroutines that select
+// on it would contend for its lock on every event.
 func (w *watchDispatcher) cancelAll(stopped bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.stopped = w.stopped || stopped
 	for id, watcher := range w.watchers {
+		if watcher.local && !stopped {
+			continue
+		}
 		w.hub.Cancel(id)
 		watcher.stopped = stopped
 		close(watcher.batches)
+		delete(w.watchers, id)
 	}
-	clear(w.watchers)
-	w.hasWatchers.Store(false)
+	w.hasWatchers.Store(len(w.watchers) > 0)
 }
 
 func (w *watchDispatcher) signal() {
@@ -129,6 +135,7 @@ type watcher struct {
 	dispatcher *watchDispatcher
 	id         uint64
 	batches    chan *watch.Batch // closed when the watch must resume on another node
+	local      bool              // see watch.Request.Local
 	stopped    bool              // this node is stopping; valid once batches is closed
 	next       uint64            // the first revision that Next has not completely returned
 	needsReady bool              // Next has returned a batch and has not called Hub.Ready yet
@@ -141,13 +148,15 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 			return nil, err
 		}
 	}
-	// Even a watch from a given revision needs a linearizable read first: this node may not yet
-	// have applied the command that turns on the MVCC history, from which watches are served.
-	if err := h.submitForWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
-		return nil, err
-	}
-	if err := h.checkResume(ctx, r.Resume); err != nil {
-		return nil, err
+	if !r.Local {
+		// Even a watch from a given revision needs a linearizable read first: this node may not yet
+		// have applied the command that turns on the MVCC history, from which watches are served.
+		if err := h.submitForWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
+			return nil, err
+		}
+		if err := h.checkResume(ctx, r.Resume); err != nil {
+			return nil, err
+		}
 	}
 	w := h.watches
 	w.mu.Lock()
@@ -162,9 +171,12 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 	if err := w.hub.Subscribe(w.lastID, r); err != nil {
 		return nil, err
 	}
-	created := &watcher{dispatcher: w, id: w.lastID, batches: make(chan *watch.Batch, 1), next: r.From}
+	created := &watcher{dispatcher: w, id: w.lastID, batches: make(chan *watch.Batch, 1), next: r.From, local: r.Local}
 	w.watchers[created.id] = created
 	w.hasWatchers.Store(true)
+	if !r.Local {
+		w.needsContact.Store(true)
+	}
 	w.signal()
 	return created, nil
 }

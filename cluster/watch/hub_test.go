@@ -328,6 +328,10 @@ func TestWatchersAgainstThePlainList(t *testing.T) {
 				}
 				other := throughSnapshot(t, w.m)
 				w.m.Release()
+				if rapid.Bool().Draw(t, "a local watch begins") {
+					from := rapid.Uint64Range(0, w.m.Revision()+2).Draw(t, "revision")
+					w.subscribe(Request{Key: []byte("a"), End: []byte{0}, From: from, Local: true})
+				}
 				for range rapid.IntRange(0, 2).Draw(t, "steps while it is built") {
 					w.step()
 				}

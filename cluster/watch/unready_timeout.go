@@ -7,7 +7,7 @@ const unreadyElectionsMax = 6
 // UnreadyTimeout decides when a node ends its watches because it has lagged, or known no leader,
 // for too long. Another node may have the changes that the watchers wait for. The decision uses the
 // node's readiness, which is confirmed with the leader, because a removed or partitioned node may
-// keep believing in its last leader permanently.
+// keep believing in its last leader permanently. Watches with Request.Local are exempt.
 type UnreadyTimeout struct {
 	ElectionNanos int64 // how long an election may take: two election timeouts
 	since         int64 // when the node became unready; 0 if it is ready

@@ -26,6 +26,9 @@ type Request struct {
 	// Resume describes the client's previous stream. The node uses it to refuse a watch that began
 	// on another cluster.
 	Resume Resume
+	// Local makes the watch follow this node's state, however far that lags. It starts without a
+	// linearizable read, and UnreadyTimeout does not end it. The state must have a history already.
+	Local bool
 }
 
 // Enabling returns the command that must be applied before watches work, or nil if they work

@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/internal/harness/launch"
 )
 
 // Relative paths start at the root of the repository.
@@ -26,9 +28,10 @@ var (
 	etcdBinary     = flag.String("etcd", "bin/peers/etcd", "the binary of etcd")
 	etcdctlBinary  = flag.String("etcdctl", "bin/peers/etcdctl", "the binary of etcdctl")
 	lockstepBinary = flag.String("lockstep", "bin/lockstep", "the binary of Lockstep")
+	python         = flag.String("python", "/usr/bin/python3", "a Python that has the modules etcd3 and etcd3gw")
 	docs           = flag.String("docs", "internal/compat/README.md", "a page that must hold the table")
 	examplesModule = flag.String("module", "internal/compat/etcd", "the Go module in which clientv3's examples are built")
-	only           = flag.String("only", "", "run one part: etcdctl, recipes, one, three, gateway or examples")
+	only           = flag.String("only", "", "run one part: etcdctl, recipes, one, three, gateway, python or examples")
 	seed           = flag.Uint64("seed", 1, "what the random requests are made from")
 	duration       = flag.Duration("for", 30*time.Second, "how long to send them in each part")
 	requestsMax    = flag.Int("requests", 0, "stop after this many, or a quarter through the gateway; 0 is no bound")
@@ -42,6 +45,13 @@ func TestAgainstEtcd(t *testing.T) {
 	// An interrupt fails the test, so that its processes and directories are removed.
 	ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	if *only == "python" { // only on request, since it needs Python's modules
+		for name, binary := range map[string]string{"etcd": *etcdBinary, "Lockstep": *lockstepBinary} {
+			servers := &launch.Cluster{Etcd: name == "etcd", Binary: binary}
+			t.Run(name, func(t *testing.T) { testPythonWatches(ctx, t, name, servers) })
+		}
+		return
+	}
 	for _, part := range []struct {
 		name  string
 		nodes int
@@ -60,7 +70,7 @@ func TestAgainstEtcd(t *testing.T) {
 	if t.Failed() {
 		return
 	}
-	require.NotEmpty(t, rows, "no part is selected: use --only etcdctl, recipes, one, three, gateway or examples")
+	require.NotEmpty(t, rows, "no part is selected: use --only etcdctl, recipes, one, three, gateway, python or examples")
 	table := "| client | what | result |\n|---|---|---|\n"
 	for _, r := range rows {
 		table += fmt.Sprintf("| %s | %s | %s |\n", r.client, strings.Join(r.names, ", "), r.result)

@@ -25,7 +25,7 @@
     - clientv3/watch/watch_test.go:TestConfigurableWatchProgressNotifyInterval
 
 - outcome: left out
-  reason: Creating a watch needs a quorum; the test waits without a timeout for an event from a node that has none.
+  reason: clientv3 needs a quorum to create a watch; the test waits without a timeout for an event from a node that has none.
   tests:
     - clientv3/watch/watch_test.go:TestWatchWithRequireLeader
 
