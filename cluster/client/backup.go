@@ -55,6 +55,7 @@ type download struct {
 	to          io.Writer
 	progress    func(done, of uint64)
 	done, total uint64
+	again       bool // the node has refused the client's identity
 }
 
 // run downloads the backup from one node. Errors of the node or the network are returned as a
@@ -74,11 +75,12 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	defer cancel() // ends the stream when the writer fails
 	var stream kvpb.Cluster_BackupClient
 	var err error
-	if c.config.process == nil {
+	n := c.nodeByNumber(number)
+	if !n.verified.Load() || d.again {
 		err = c.verify(ctx, number)
 	}
 	if err == nil {
-		stream, err = kvpb.NewClusterClient(c.nodeByNumber(number).conn).Backup(c.identity.Load().attach(ctx), q)
+		stream, err = kvpb.NewClusterClient(n.conn).Backup(c.identity.Load().attach(ctx), q)
 	}
 	for err == nil {
 		var r *kvpb.BackupResponse
@@ -93,6 +95,10 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	}
 	var refusal result
 	a := answerOfError(err, stream != nil, &refusal)
+	if a.Reason == policy.ReasonUnreachable && stream != nil && !d.again {
+		d.again = true // the cluster may have been restored
+		return d.run(ctx, address, q)
+	}
 	if status.Code(err) == codes.DataLoss {
 		a.Reason = policy.ReasonDamaged
 	}

@@ -37,6 +37,9 @@ func TestBackup(t *testing.T) {
 	require.Equal(t, policy.ReasonDamaged, refused.Reason)
 	require.ErrorContains(t, refused, "damaged at offset 7")
 
+	f.backupEnd = status.Error(codes.Unavailable, "the connection breaks")
+	require.ErrorContains(t, c.Backup(ctx, &file, progress), "check that node and the connection")
+
 	full := errors.New("no room")
 	require.ErrorIs(t, c.Backup(ctx, failingWriter{full}, progress), full)
 }

@@ -77,7 +77,7 @@ func (c *Client) locate(now int64) {
 
 // askForMembers asks a node for the members, and passes its response to the retry policy.
 func (c *Client) askForMembers(number int) {
-	r, err := c.nodeByNumber(number).members(locateTimeout)
+	r, err := c.nodeByNumber(number).members(c.context, locateTimeout)
 	if err != nil || !c.recordMembers(number, r) {
 		return // regular calls will notice if the node has failed or is foreign
 	}

@@ -23,8 +23,10 @@ var (
 	ErrCompacted = errors.New("lockstep: the revision is no longer readable")
 	// ErrOtherCluster matches the error of a watch, list, lease or lock whose cluster was replaced
 	// by a new one at the same addresses. Its revisions and lease ids mean nothing there.
-	ErrOtherCluster = errors.New("lockstep: another cluster has taken the addresses")
+	ErrOtherCluster = errors.New("another cluster has taken the addresses; " + otherClusterAdvice)
 )
+
+const otherClusterAdvice = "check that you mean the new cluster, and start again"
 
 // ConditionError reports that a conditional write found the key in another state. Nothing was
 // written. It matches ErrCondition.
@@ -71,7 +73,10 @@ func (e *RefusedError) Error() string {
 		return text // the node runs, and its address is right
 	}
 	if e.Reason == policy.ReasonOtherCluster && e.Operation != "watch" {
-		return text + "; check that you mean the new cluster, and start again"
+		return text + "; " + otherClusterAdvice
+	}
+	if e.Reason == policy.ReasonNoAnswer && e.Operation == "backup" {
+		return text + "; check that node and the connection to it, then try again"
 	}
 	return text + refusedAdvice(e.Reason)
 }
@@ -91,7 +96,7 @@ func (e *RefusedError) Unwrap() error { return e.Cause }
 // context.Canceled.
 type UnknownError struct {
 	Operation string
-	Reason    Reason // of the first attempt with an unknown outcome
+	Reason    Reason // of the first attempt with an unknown outcome, unless the cluster has changed
 	Node      string // address of the node that was tried last
 	Message   string // the node's message
 	Attempts  int
@@ -104,12 +109,17 @@ func (e *UnknownError) Error() string {
 	case "grant", "keep-alive", "revoke":
 		advice = "it is safe to try again"
 	}
+	if e.Reason == policy.ReasonOtherCluster {
+		advice = otherClusterAdvice
+	}
 	return describe(e.Operation+" has an unknown outcome", e.Reason, e.Node, e.Message, e.Attempts, e.Cause) +
 		": it may have taken effect; " + advice
 }
 
-// Is reports whether target is ErrUnknown.
-func (e *UnknownError) Is(target error) bool { return target == ErrUnknown }
+// Is reports whether target is ErrUnknown, or is ErrOtherCluster and that has ended the retries.
+func (e *UnknownError) Is(target error) bool {
+	return target == ErrUnknown || target == ErrOtherCluster && e.Reason == policy.ReasonOtherCluster
+}
 
 // Unwrap returns Cause.
 func (e *UnknownError) Unwrap() error { return e.Cause }

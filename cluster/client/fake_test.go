@@ -480,7 +480,8 @@ func (n *fakeNode) Members(context.Context, *kvpb.MembersRequest) (*kvpb.Members
 	defer f.mu.Unlock()
 	r := &kvpb.MembersResponse{Leader: uint64(f.leader + 1), Node: uint64(n.number + 1)}
 	for i, one := range f.nodes {
-		r.Members = append(r.Members, &kvpb.Member{Node: uint64(i + 1), GrpcAddress: one.address})
+		r.Members = append(r.Members,
+			&kvpb.Member{Node: uint64(i + 1), GrpcAddress: one.address, Instance: []byte{byte(i + 1)}})
 		if one.slow.Load() {
 			r.SlowNodes = append(r.SlowNodes, &kvpb.SlowNode{Node: uint64(i + 1)})
 		}

@@ -81,36 +81,48 @@ func (c *Client) verify(ctx context.Context, number int) error {
 // verifyAttempt is the invocation that precedes an attempt on an unverified node. It sets the
 // call's answer only if the attempt can't be made.
 func verifyAttempt(ctx context.Context, n *node, req *call, d *policy.Decision) {
-	err := n.client.verify(ctx, d.Node)
-	if err == nil {
-		return
-	}
-	req.finishAttempt(err, false)
-	if d.Node >= n.client.named && !req.op.Pinned {
-		req.answer = policy.UnsentAnswer() // another cluster's access list must not end the call
+	c := n.client
+	err := c.verify(ctx, d.Node)
+	isNamed := d.Node < c.named || req.op.Pinned && req.op.Node == d.Node
+	switch {
+	case !isNamed && (err != nil || !n.verified.Load()):
+		// It may be of any cluster, so it gets no request, and its refusal does not end the call.
+		req.setAnswer(policy.UnsentAnswer(), result{message: ErrorMessage(err)})
+	case err != nil:
+		req.finishAttempt(err, false)
+	default:
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		d.At = c.policy.Verified(c.now(), &req.op)
 	}
 }
 
 // identify asks a node for its members. If the node is foreign, the named addresses decide whether
 // the client adopts that cluster.
 func (c *Client) identify(number int) error {
-	r, err := c.nodeByNumber(number).members(c.config.Timeout)
-	if status.Code(err) == codes.Unimplemented {
+	n, timeout := c.nodeByNumber(number), max(c.config.Timeout, connectMin)
+	began := time.Now()
+	r, err := n.members(c.context, timeout)
+	switch id := c.identity.Load(); {
+	case status.Code(err) == codes.Unimplemented:
 		return nil
+	case status.Code(err) == codes.Unauthenticated && id.instances != "":
+		// A denial ends the call, so it must not be foreign. A node checks the identity first.
+		r, err = n.members(id.attach(c.context), timeout)
 	}
 	if err != nil || c.recordMembers(number, r) {
 		return err
 	}
-	c.survey()
+	c.survey(number, r, c.config.AttemptTimeout+time.Since(began)) // the link may be slow
 	if !c.recordMembers(number, r) {
 		return errForeignNode
 	}
 	return nil
 }
 
-// members asks the node for its members, whichever cluster it belongs to.
-func (n *node) members(timeout time.Duration) (*kvpb.MembersResponse, error) {
-	ctx, cancel := context.WithTimeout(n.client.context, timeout)
+// members asks the node for its members.
+func (n *node) members(ctx context.Context, timeout time.Duration) (*kvpb.MembersResponse, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	return kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{})
 }
@@ -129,13 +141,18 @@ func (c *Client) recordMembers(number int, r *kvpb.MembersResponse) bool {
 	return !foreign
 }
 
-// survey asks all named addresses for their members, and may adopt their cluster.
-func (c *Client) survey() {
+// survey asks all named addresses for their members, and may adopt their cluster. The node that has
+// just given the response r is not asked again, which its rate limit might refuse.
+func (c *Client) survey(asked int, r *kvpb.MembersResponse, timeout time.Duration) {
 	epoch := c.identity.Load().epoch
 	responses := make([]*kvpb.MembersResponse, c.named)
 	var group sync.WaitGroup
 	for i := range responses {
-		group.Go(func() { responses[i], _ = c.nodeByNumber(i).members(c.config.AttemptTimeout) })
+		if i == asked {
+			responses[i] = r
+			continue
+		}
+		group.Go(func() { responses[i], _ = c.nodeByNumber(i).members(c.context, timeout) })
 	}
 	group.Wait()
 	// With both locks held, the leases are lost before any call can reach an unrelated cluster.

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
+	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -131,6 +133,30 @@ func TestAClientReconnectsToAForeignNodeWithoutEffect(t *testing.T) {
 	foreign.requireUntouched()
 }
 
+func TestAForeignAccessListEndsNoCall(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "access.yaml")
+	list := "- {name: other, role: read, token: 'sha256:" + strings.Repeat("1", 64) + "'}\n"
+	require.NoError(t, os.WriteFile(file, []byte(list), 0o600))
+	own := newGroup(t, 1, nil).start().leader()
+	foreign := newGroup(t, 1, func(c *Config) { c.Server.AccessFile = file }).start().leader()
+	u := newTunnel(t, own)
+	c := newClientWith(t, client.Config{}, u.address, newTunnel(t, foreign).address, own.config.GRPCAddress)
+	require.NoError(t, errorOf(c.Status(t.Context(), client.Node(u.address))))
+	u.leadTo(foreign)
+	requirePuts(t, c)
+	c = newClientWith(t, client.Config{}, u.address)
+	require.ErrorContains(t, errorOf(c.Status(t.Context())), "unauthenticated")
+}
+
+func TestAnAddressForOneCallGetsNoOther(t *testing.T) {
+	foreign, down := newGroup(t, 1, nil).start().leader(), bind(t)
+	down.Close()
+	c := newClientWith(t, client.Config{AttemptsMax: 4}, down.Addr().String())
+	require.NoError(t, errorOf(c.Status(t.Context(), client.Node(foreign.config.GRPCAddress))))
+	require.ErrorIs(t, errorOf(c.Put(t.Context(), []byte("k"), nil)), client.ErrRefused)
+	foreign.requireUntouched()
+}
+
 func TestAClientAdoptsANewClusterWithoutItsLocks(t *testing.T) {
 	old, fresh := newGroup(t, 1, nil).start().leader(), newGroup(t, 1, nil).start().leader()
 	u, ctx := newTunnel(t, old), testContext(t)
@@ -177,6 +203,16 @@ func TestAClientKeepsItsLeaseThroughARestore(t *testing.T) {
 	m.start()
 	requireLeaseLives(t, c, lease)
 	require.ErrorIs(t, errorOf(firstOf(changes)), client.ErrCompacted)
+}
+
+func TestABackupAdoptsAClusterUnderTheLowestRate(t *testing.T) {
+	old := newGroup(t, 1, nil).start().leader()
+	limited := newGroup(t, 1, func(c *Config) { c.Server.RateMax = 1 }).start().leader()
+	u := newTunnel(t, old)
+	c := newClientWith(t, client.Config{}, u.address)
+	require.NoError(t, c.Backup(t.Context(), io.Discard, nil))
+	u.leadTo(limited)
+	eventually(t, "the backup succeeds", func() bool { return c.Backup(t.Context(), io.Discard, nil) == nil })
 }
 
 func TestAClientOutlivesAllMembers(t *testing.T) {

@@ -85,6 +85,13 @@ func (c *Client) Identified(node int, r *kvpb.MembersResponse) (foreign bool) {
 	return false
 }
 
+// Verified restarts the clock of an attempt that had to wait for its node's members, and returns
+// the attempt's new end. On a slow link, the rest of its time would not suffice for an answer.
+func (c *Client) Verified(now int64, op *Operation) int64 {
+	op.sentAt = now
+	return c.AttemptEnd(op, Traffic{})
+}
+
 // Surveyed takes the members that each named address has just reported, or nil for one that did not
 // respond, and reports whether the client has adopted another cluster. It does so if more than half
 // of the addresses show that cluster, or all that show any have shown it for adoptNanos.

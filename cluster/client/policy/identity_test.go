@@ -81,8 +81,9 @@ func TestNoSessionOrUnknownWriteEntersAnAdoptedCluster(t *testing.T) {
 	require.EqualValues(t, 2, c.Start(0, 0, &Operation{Kind: Write}).Sequence)
 
 	require.Equal(t, Unknown, answer(lost, LostAnswer()).Outcome)
-	require.Equal(t, Unknown, answer(keyed, LostAnswer()).Outcome)
-	d := answer(unsent, UnsentAnswer())
+	d := answer(keyed, LostAnswer())
+	require.Equal(t, []any{Unknown, ReasonOtherCluster}, []any{d.Outcome, d.Reason})
+	d = answer(unsent, UnsentAnswer())
 	require.Equal(t, [2]uint64{3, 1}, [2]uint64{d.Sequence, d.Acknowledged})
 }
 
@@ -94,4 +95,10 @@ func TestAnUnknownWriteIsNotRepeatedAfterASharedSession(t *testing.T) {
 	d := c.Answered(0, 0, op, 3, Answer{Outcome: Refused, Reason: ReasonSequenceAcknowledged})
 	require.Equal(t, Unknown, d.Outcome)
 	require.Zero(t, c.Session())
+}
+
+func TestVerificationTakesNoTimeFromTheAttempt(t *testing.T) {
+	c, op := clientOfABC(t), &Operation{Kind: Read}
+	end := c.Start(0, 0, op).At
+	require.Equal(t, end+70, c.Verified(70, op))
 }

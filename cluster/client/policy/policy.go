@@ -280,6 +280,7 @@ func (c *Client) proceed(now int64, random uint64, op *Operation) Decision {
 		return c.stopLate(op)
 	}
 	if c.isOfFormerCluster(op) {
+		op.unknownReason = ReasonOtherCluster // the caller must not simply try again
 		return c.stop(op, ReasonOtherCluster)
 	}
 	if !c.needsSequence(op) {

@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -51,14 +50,6 @@ func (v memberView) find(node uint64) *kvpb.Member {
 func (v memberView) isOldRelease() bool { return v.GetNode() == 0 }
 
 func (v memberView) isLeader() bool { return v.GetLeader() != 0 && v.GetLeader() == v.GetNode() }
-
-// isSameCluster reports whether two views have an instance in common. A member's address may lead
-// to another cluster from here, for example 127.0.0.1:9081 when the endpoint is a tunnel.
-func (v memberView) isSameCluster(other memberView) bool {
-	return slices.ContainsFunc(v.GetMembers(), func(m *kvpb.Member) bool {
-		return bytes.Equal(m.GetInstance(), other.find(m.GetNode()).GetInstance())
-	})
-}
 
 // compareViews ranks the leader's view highest, since only that has the progress of learners. Next
 // come the views of nodes that know a leader, and the newer among those.
@@ -241,7 +232,7 @@ func (t *memberTask) askAll(ctx context.Context) (views []memberView, failure er
 		r := <-results
 		endpoint := slices.Contains(t.endpoints, r.address)
 		switch {
-		case r.err == nil && len(r.GetMembers()) > 0 && (endpoint || r.isSameCluster(t.view)):
+		case r.err == nil && len(r.GetMembers()) > 0:
 			if views = append(views, r.memberView); len(views) == 1 {
 				cutoff := time.AfterFunc(stragglerWait+time.Since(began), cancel)
 				defer cutoff.Stop()
