@@ -10,7 +10,8 @@ import (
 const diskLowHistoryBytes = 256 << 10
 
 // nextLeaderCommand returns the command that the leader should propose without a client's request,
-// or nil: the upgrade of a new cluster, a new memory budget, or a compaction that frees disk space.
+// or nil: the upgrade of a new cluster, a new memory budget, or a compaction that frees disk space
+// or memory.
 func (n *Node) nextLeaderCommand() *kv.Command {
 	m := n.machine
 	switch {
@@ -27,6 +28,9 @@ func (n *Node) nextLeaderCommand() *kv.Command {
 		// in two cases: the history does not expire by age, or only the newest revision is left to
 		// compact.
 		return &kv.Command{Kind: kv.Compact, Revision: m.Revision()}
+	}
+	if _, revision := m.HistoryExpiry(); revision != 0 {
+		return &kv.Command{Kind: kv.Compact, Revision: revision}
 	}
 	return nil
 }

@@ -73,12 +73,13 @@ func (t *logTime) isDue(now int64) bool {
 	return now-t.loggedUntil >= min(max(t.loggedUntil-t.began, logTimeNanosMin), logTimeNanos)
 }
 
-// proposeTimeIfDue proposes an empty batch, which advances the replicated clock, if leases or
-// request keys (idempotency keys) exist and no other batch has advanced that clock recently.
-// Otherwise they would never expire in an idle cluster. It also proposes one if expired leases wait
-// to be removed.
+// proposeTimeIfDue proposes an empty batch, which advances the replicated clock, if leases, request
+// keys (idempotency keys) or a large history exist and no other batch has advanced that clock
+// recently. Otherwise they would never expire in an idle cluster. It also proposes one if expired
+// leases wait to be removed.
 func (n *Node) proposeTimeIfDue() {
-	waits := n.machine.RequestKeys() > 0 || n.machine.LeaseCount() > 0
+	historyWaits, _ := n.machine.HistoryExpiry()
+	waits := historyWaits || n.machine.RequestKeys() > 0 || n.machine.LeaseCount() > 0
 	if waits && n.logTime.isDue(n.clock.now) || n.machine.LeasesDue() {
 		n.proposeTime()
 	}

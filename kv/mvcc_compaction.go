@@ -156,6 +156,29 @@ func (m *Machine) autoCompact(bytesMax, millisMax, now uint64) {
 	m.compact(min(floor, m.highestFloor()))
 }
 
+// HistoryExpiry says what a leader must do so that the history shrinks to about
+// Limits.HistoryBytes once its time has passed. Writer only.
+//
+// needsTime is true while a part of the history waits to expire, for which log time must advance.
+// compact is a revision to compact, or 0. Automatic compaction keeps a segment of any size, such as
+// that of a large delete, until Limits.HistoryBytes of newer history exist. That rule can't change,
+// or old logs would replay differently.
+func (m *Machine) HistoryExpiry() (needsTime bool, compact uint64) {
+	l := &m.limits
+	if l.HistorySpareBytes == 0 || len(m.segments) == 0 {
+		return false, 0
+	}
+	oldest := &m.segments[0]
+	oversized := oldest.bytes > l.HistoryBytes
+	if m.logMillis-oldest.lastMillis <= l.HistoryMillis {
+		return oversized || m.historyBytes-oldest.bytes >= l.HistoryBytes, 0
+	}
+	if floor := min(oldest.revision, m.highestFloor()); oversized && floor > m.compacted() {
+		return false, floor
+	}
+	return false, 0
+}
+
 // mergeSegments merges the two adjacent history segments with the fewest bytes, if there are more
 // than 2*segmentsMin. A history that does not expire by age needs this bound, since a write every
 // few seconds would add a segment each time.

@@ -117,8 +117,8 @@ func (m *Machine) compactTo(revision uint64) Result {
 	case revision < m.Compacted():
 		return m.result(Compacted)
 	}
-	// A compaction that the leader proposes itself, to free disk space, has no batch id. Only a
-	// client's compaction counts for CompactedByRequest.
+	// A compaction that the leader proposes itself has no batch id. Only a client's compaction
+	// counts for CompactedByRequest.
 	if m.entry.id.Node != 0 {
 		m.requestedFloor.Store(revision)
 	}

@@ -3,6 +3,7 @@ package sim
 import (
 	"cmp"
 
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -16,5 +17,17 @@ func (p *process) checkMemory() {
 		p.w.fail("memory", "n%d is out of memory: it has %d bytes, and holds %d of keys and old versions "+
 			"(%d of them live data), %d of log entries and %d of requests",
 			p.number, limit, m.Store, p.node.Machine().DataBytes(), m.Log, requests)
+	}
+}
+
+// checkLeaderCompaction verifies that a leader compacts by itself only for lack of disk space, or
+// to drop a large part of the history whose time has passed.
+func (c *safetyChecker) checkLeaderCompaction(index uint64, b *kv.Batch) {
+	if b.ID.Node != 0 || len(b.Commands) == 0 || b.Commands[0].Kind != kv.Compact || c.diskWasLow {
+		return
+	}
+	c.w.probe(probeLargeHistoryExpired)
+	if revision, most := b.Commands[0].Revision, c.model.Settings.Overdue; revision > most {
+		c.w.fail("memory", "entry %d compacts revision %d without a request, but only %d is overdue", index, revision, most)
 	}
 }

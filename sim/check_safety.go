@@ -25,6 +25,8 @@ type safetyChecker struct {
 	bounds    boundsChecker
 	// reasonsChecked is set for each cluster.Reason that checkReason has seen.
 	reasonsChecked [256]bool
+
+	diskWasLow bool // on any node
 }
 
 // logPosition identifies a log entry by its index and term.
@@ -324,6 +326,7 @@ func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, chan
 		}
 		c.bounds.checkBatchSize(index, &b, e.entry)
 		c.w.protocol.checkLogTime(p, e.id.term, b.ElapsedMillis)
+		c.checkLeaderCompaction(index, &b)
 	}
 	c.w.replacements.checkCommit(e.entry, &b)
 	before, changes := c.model.Evicted, len(c.model.Changes)

@@ -209,6 +209,7 @@ func (p *process) recordRequests(events []cluster.Event) {
 		case cluster.EventRead, cluster.EventGet, cluster.EventPropose, cluster.EventChangeMember,
 			cluster.EventTransfer:
 		case cluster.EventDiskReserve:
+			p.w.checks.diskWasLow = p.w.checks.diskWasLow || e.Failed
 			p.refusesPuts = e.Failed
 			continue
 		default:

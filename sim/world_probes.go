@@ -179,6 +179,8 @@ var (
 		"writes left the history for the budget of the smallest member")
 	probeNewestKept = newProbe("newest revision kept",
 		"compaction stopped below the newest revision")
+	probeLargeHistoryExpired = newProbe("large history expired",
+		"the leader compacted old writes that exceeded the history's size by themselves")
 	probeBudgetChanged = newProbe("budget of memory changed",
 		"another member became the smallest, or one restarted with other memory")
 

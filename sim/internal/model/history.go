@@ -77,6 +77,9 @@ func (st *Store) raiseFloor() {
 			bytes += part.bytes
 		}
 		expired := oldest.last+age < s.Millis
+		if expired && oldest.bytes > s.Limits.HistoryBytes {
+			s.Overdue = max(s.Overdue, min(oldest.revision, state.Revision-1))
+		}
 		if expired && s.Limits.HistorySpareBytes > 0 && bytes-oldest.bytes < s.Limits.HistoryBytes {
 			expired, s.KeptPastAge = false, true
 		}

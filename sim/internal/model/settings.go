@@ -26,6 +26,9 @@ type Settings struct {
 	KeptPastAge, CutForMemory, KeptNewest bool
 
 	CompactRevision uint64 // the revision of the last Compact command
+	// Overdue is the highest revision that was kept past the age limit in a segment larger than
+	// HistoryBytes, while it was not the newest.
+	Overdue uint64
 }
 
 // advanceTime adds a batch's elapsed time to the store's replicated clock, and forgets expired
