@@ -205,6 +205,11 @@ func (s leaseService) LeaseLeases(ctx context.Context, _ *pb.LeaseLeasesRequest)
 	}
 	out := &pb.LeaseLeasesResponse{Header: s.currentHeader()}
 	m := s.node.Machine()
+	if leases := m.LeaseCount(); leases > unreservedKeysMax {
+		if err := s.node.ReserveKeys(ctx, leases); err != nil {
+			return nil, err
+		}
+	}
 	for _, id := range m.LeaseIDsByExpiry() {
 		out.Leases = append(out.Leases, &pb.LeaseStatus{ID: int64(id)})
 	}

@@ -24,6 +24,8 @@ const (
 	// unreservedKeysMax is how many keys a call may read without reserving memory. Kubernetes lists
 	// in pages of 500 keys, which stay below it.
 	unreservedKeysMax = 512
+	// deferTriesMax bounds the attempts to measure a range before its revision is compacted.
+	deferTriesMax = 3
 	// catchUpTimeout bounds how long a serializable read waits for this node to apply the writes
 	// that it has acknowledged.
 	catchUpTimeout = time.Second
@@ -148,17 +150,23 @@ func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.Ran
 		return kv.RangeResult{}, nil, err
 	}
 	keys, err := s.countKeysAbove(&r, s.knobs.EtcdUnreservedKeys.Or(unreservedKeysMax))
-	if keys > s.heldKeysMax && s.canDefer() && isInStoreOrder(q) {
+	canDefer := s.canDefer() && isInStoreOrder(q)
+	if keys <= s.heldKeysMax || !canDefer {
+		result, err := s.readCounted(ctx, &r, keys, err)
+		if !canDefer || !s.holdsTooMuch(result.Items) {
+			return result, nil, err
+		}
+	}
+	// A read of the newest revision must not fail as compacted.
+	for range deferTriesMax {
 		fixed := r
 		fixed.Revision = cmp.Or(r.Revision, s.node.Machine().Revision())
-		// A compaction meanwhile must not fail a read of the newest revision.
 		result, deferred, err := s.deferKeys(ctx, fixed, asRange)
 		if r.Revision != 0 || reasonOf(err) != outcome.ReasonCompacted {
 			return result, deferred, err
 		}
 	}
-	result, err := s.readCounted(ctx, &r, keys, err)
-	return result, nil, err
+	return kv.RangeResult{}, nil, rpctypes.ErrGRPCRequestTooManyRequests
 }
 
 // getKey is the fast path for one key, which needs no view of the ordered index. ok is false if the
@@ -201,6 +209,13 @@ func (s *service) checkRevision(asked int64) error {
 	return nil
 }
 
+// listNode is a Node that divides a long range by the memory that it has.
+type listNode interface {
+	// PartReader returns a function that reads the first keys of a range, once it has reserved
+	// their memory. Each call of it frees the reservation of the previous one.
+	PartReader(context.Context) func(kv.Range) (kv.RangeResult, error)
+}
+
 // RangeStream reads a range at one revision and sends it in several messages. The last message has
 // the header and the count.
 func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingServer[pb.RangeStreamResponse]) error {
@@ -229,12 +244,18 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 	// keys are read at once. So they are for a sort target, which applies even without an order.
 	inParts := limits.HistoryBytes > 0 && limits.HistoryMillis > 0 && q.SortTarget == pb.RangeRequest_KEY
 	last, keysMax := Page{streamed: true}, s.knobs.EtcdStreamKeys.Or(streamKeysMax)
+	read := func(r kv.Range) (kv.RangeResult, error) {
+		return s.readRange(ctx, &r, s.knobs.EtcdStreamKeys.Or(unreservedKeysMax))
+	}
+	if node, ok := s.node.(listNode); ok && inParts {
+		read = node.PartReader(ctx)
+	}
 	for {
 		part := rest
 		if inParts && (part.Limit == 0 || part.Limit > keysMax) {
 			part.Limit = keysMax
 		}
-		result, err := s.readRange(ctx, &part, keysMax)
+		result, err := read(part)
 		if err != nil {
 			return err
 		}

@@ -16,8 +16,8 @@ import (
 
 // A response may be as large as the store, and a transaction's many times as large. So a large one
 // is sent in parts, and copies no value before it is written. If even the list of its keys is too
-// long, the keys are deferred: the handler only measures them, and each part reads its keys again
-// from the history when it is written.
+// long, or its values too large, the keys are deferred: the handler only measures them, and each
+// part reads its keys again from the history when it is written.
 
 // partsNode is a Node whose server can send a *parts.Response.
 type partsNode interface {
@@ -107,6 +107,15 @@ func asPrevious(items []kv.KeyValue) any {
 func (s *service) canDefer() bool {
 	limits := s.node.Machine().Limits()
 	return s.heldKeysMax > 0 && limits.HistoryBytes > 0 && limits.HistoryMillis > 0
+}
+
+// heldValueBytes is the size of values that a response may refer to, for each of HeldKeysMax keys.
+const heldValueBytes = 128
+
+// holdsTooMuch reports whether the values of a response are too large to be held until it is sent.
+// If the store replaces or moves them meanwhile, only the response keeps them in memory.
+func (s *service) holdsTooMuch(items []kv.KeyValue) bool {
+	return len(items) > 1 && ValueBytes(&Page{items: items}) > s.heldKeysMax*heldValueBytes
 }
 
 // deferredKeys is a range that was measured, and is read again while its response is written.

@@ -123,7 +123,7 @@ func TestUnreadResponsesYieldTheirQuota(t *testing.T) {
 	})
 	get := &etcdpb.RangeRequest{Key: []byte("k")}
 	c := etcd.dialRaw(t, window(0))
-	for i := uint32(1); etcd.Calls.Usage().Bytes < etcd.Calls.Limit; i += 2 {
+	for i := uint32(1); etcd.Calls.Usage().Bytes < etcd.Calls.Limit/8*7; i += 2 {
 		before := etcd.Calls.Usage().Bytes
 		c.request(i, etcdRangeMethod, get)
 		eventually(t, "the call counts", func() bool { return etcd.Calls.Usage().Bytes != before })
@@ -174,7 +174,7 @@ func TestAnUnreadPageHoldsQuotaOnlyForItsOwnKeys(t *testing.T) {
 	q.BytesMax = 100_000
 	g.dialRaw(t, window(0)).request(1, "/lockstep.kv.v1.KV/Range", q)
 	eventually(t, "the page waits for the client", func() bool { return g.Leaving.Usage().Bytes > 0 })
-	require.Less(t, g.Calls.Usage().Bytes, int64(100_000), "all 4,000 keys would take a megabyte")
+	require.Less(t, g.Calls.Usage().Bytes, int64(200_000), "all 4,000 keys would take a megabyte")
 }
 
 func TestABodyOfUnknownLengthReservesInSteps(t *testing.T) {
@@ -256,12 +256,13 @@ func TestReadsWaitWhileTheirQuotaIsShort(t *testing.T) {
 		own.node.write(fmt.Sprint("k", i), "v")
 	}
 	others := admission.Hold{Quota: own.Calls}
-	others.Add(own.Calls.Limit - 1)
+	forReads := own.Calls.Limit / 8 * 7
+	others.Add(forReads - 1)
 	page, err := etcdpb.NewKVClient(etcd.dial()).Range(background(t),
 		&etcdpb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l")})
 	require.NoError(t, err)
 	require.Len(t, page.Kvs, keys)
-	eventually(t, "the call has ended", func() bool { return own.Calls.Usage().Bytes < own.Calls.Limit })
+	eventually(t, "the call has ended", func() bool { return own.Calls.Usage().Bytes < forReads })
 	native, err := kvpb.NewKVClient(own.dial()).Range(background(t),
 		&kvpb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l")})
 	require.NoError(t, err)

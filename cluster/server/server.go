@@ -97,6 +97,10 @@ func (s *Server) LeaderChanged(term, leader uint64) {
 // has waited for a second is refused as overloaded. See cluster.Status.ShedsLoad.
 func (s *Server) ShedLoad(shed bool) { s.service.Gate.SetClosed(shed) }
 
+// SetMemoryShort says whether fewer large responses may be sent at a time. See
+// cluster.MemoryUse.Short.
+func (s *Server) SetMemoryShort(short bool) { s.service.Leaving.SetMemoryShort(short) }
+
 // IsCrowded reports whether calls have lately waited because the process's CPUs are busy.
 func (s *Server) IsCrowded() bool { return s.service.Gate.WasCrowded(time.Second) }
 

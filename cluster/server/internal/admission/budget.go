@@ -83,6 +83,13 @@ func (b *Budget) Hurry() {
 	b.hurried = true
 }
 
+// SetMemoryShort says whether the budget must grant fewer reservations at a time.
+func (b *Budget) SetMemoryShort(short bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.memoryShort = short
+}
+
 // unlock notifies the claims that the ledger has granted or evicted, sets the timer that looks for
 // slow clients, and unlocks b.mu.
 func (b *Budget) unlock() {

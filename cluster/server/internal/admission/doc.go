@@ -18,8 +18,9 @@
 //   - Requests that are arriving, after decompression: M/16, from 16 to 64 MiB. They wait, and slow
 //     ones are dropped. A body of unknown length grows in steps.
 //   - Calls, from their first frame until their last is written, with their headers, small requests
-//     and the keys of a waiting response: M/16. They are refused. From half of that on, a read
-//     waits for the budget for responses and is repeated. Clients that don't read are dropped.
+//     and the keys of a waiting response: M/16. They are refused, and reads an eighth earlier. From
+//     half of that on, a read waits for the budget for responses; see service.KeyReader. Clients
+//     that don't read are dropped.
 //   - Refusals that a gRPC client has not read: 16 on each connection, which is then not read.
 //   - Calls that wait at the Gate: they count as calls or connections, and are refused after 1 s.
 //   - Logins and messages that wait for the RateLimiter: 1,024, a login for 1 s. They are refused.
@@ -32,9 +33,11 @@
 //   - Changes that watchers have not taken: 16 MiB. Batches shrink to 2 KiB.
 //   - The indexes of locks' queues: 4 MiB, and 1 KiB for each waiter. The queue is read instead.
 //   - Responses and events that are leaving: M/8, from 16 to 512 MiB. They wait, and slow clients
-//     are dropped. They are not compressed, since no budget would count the copy.
-//   - The keys of one response of etcd's API: half of that. They are read in parts. A transaction
-//     that sorts or filters them is refused; a single range that does is sent alone.
+//     are dropped. They are not compressed, since no budget would count the copy. Fewer leave at a
+//     time while the measured heap is near M.
+//   - The keys of one response of etcd's API, and the values of one range: half of that. They are
+//     read in parts. A transaction that sorts or filters them is refused; a single range that does
+//     is sent alone.
 //   - Data and history: M/2 and M/16. Puts are refused, and the history is compacted.
 //
 // The shares add up to about M, without the log's tail and the program. So a full store leaves no

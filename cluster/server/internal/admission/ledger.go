@@ -31,6 +31,8 @@ type ledger struct {
 	now     time.Duration
 	hurried bool // see Budget.Hurry; advance clears it
 
+	memoryShort bool // see Budget.SetMemoryShort
+
 	// claims has every claim that holds memory, waits for some, or whose client is expected to send
 	// or read.
 	claims map[*Claim]struct{}
@@ -186,11 +188,15 @@ func (l *ledger) cost(c *Claim) int64 {
 }
 
 // fits reports whether the size that the claim asks for can be reserved now. All reservations share
-// half of the limit. Beyond that each size class may have a 32nd of the limit, or a single
-// reservation of any size. A small reservation always fits.
+// half of the limit, or an eighth while memory is short. Beyond that each size class may have a
+// 32nd of the limit, or a single reservation of any size. A small reservation always fits.
 func (l *ledger) fits(c *Claim) bool {
 	cost, inClass := l.cost(c), l.classes[c.class].reserved
-	return cost <= SmallBytesMax || l.reserved+cost <= l.Limit/2 || inClass+cost <= l.Limit/32 || inClass == 0
+	shared := l.Limit / 2
+	if l.memoryShort {
+		shared = l.Limit / 8
+	}
+	return cost <= SmallBytesMax || l.reserved+cost <= shared || inClass+cost <= l.Limit/32 || inClass == 0
 }
 
 func (l *ledger) grant(c *Claim) {

@@ -34,6 +34,8 @@ type Hold struct {
 	// Urgent lets the hold exceed the limit by a quarter, so that a lease is renewed even if others
 	// have filled the quota.
 	Urgent bool
+	// ReadOnly keeps the hold out of the last eighth of the quota, which is left for writes.
+	ReadOnly bool
 
 	mu      sync.Mutex
 	bytes   int64
@@ -47,6 +49,8 @@ func (h *Hold) Grow(bytes int64) bool {
 	limit := h.Quota.Limit
 	if h.Urgent {
 		limit += limit / 4
+	} else if h.ReadOnly {
+		limit -= limit / 8
 	}
 	if h.Quota.used.Load() >= limit {
 		return false
@@ -71,7 +75,10 @@ func (h *Hold) Cover(bytes int64) bool {
 // CoverIfSpare is Cover for a read that can wait for other memory. It leaves half of the quota to
 // the calls that can't.
 func (h *Hold) CoverIfSpare(bytes int64) bool {
-	return bytes <= max(h.covered, SmallBytesMax) || !h.Quota.IsHalfUsed() && h.Cover(bytes)
+	if bytes <= max(h.covered, SmallBytesMax) {
+		return true
+	}
+	return h.Quota.used.Load()+bytes-h.covered <= h.Quota.Limit/2 && h.Cover(bytes)
 }
 
 // ShrinkCover frees what Cover has added beyond bytes, for a response that is smaller than its

@@ -90,13 +90,23 @@ func (n etcdNode) Range(r *kv.Range) (kv.RangeResult, error) {
 	return result, nil
 }
 
+// PartReader gives RangeStream the reader of Lockstep's own lists.
+func (n etcdNode) PartReader(ctx context.Context) func(kv.Range) (kv.RangeResult, error) {
+	c := callOf(ctx)
+	reader := n.s.NewKeyReader(&c.hold, c)
+	return func(r kv.Range) (kv.RangeResult, error) {
+		result, f := reader.ReadPart(r)
+		return result, n.s.failOrContext(ctx, f)
+	}
+}
+
 func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 	c, bytes := callOf(ctx), int64(keys)*PageKeyBytes+2*pooledBytesMax
 	// it reads many keys at once only if the store has no history
 	if c.method == service.MethodList {
 		bytes = n.s.LookupBytes(keys)
 	}
-	if !c.pin(bytes) {
+	if !c.Pin(bytes, n.s.RequestTimeout) {
 		return n.s.failOrContext(ctx, service.BudgetFull(n.s.Leaving))
 	}
 	return nil

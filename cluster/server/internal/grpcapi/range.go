@@ -35,36 +35,11 @@ func (k kvService) Range(ctx context.Context, q *kvpb.RangeRequest) (*kvpb.Range
 		r.Limit = service.PageKeysMax
 	}
 	c := callOf(ctx)
-	if f := c.reservePage(r); f != nil {
+	result, f := k.s.NewKeyReader(&c.hold, c).Read(r)
+	if f != nil {
 		return nil, k.s.failOrContext(ctx, f)
 	}
-	result, f := k.s.ReadRange(&r)
-	if f != nil {
-		return nil, k.s.fail(ctx, f)
-	}
-	c.hold.ShrinkCover(int64(len(result.Items) * service.KeyBytes)) // large values end a page early
 	return k.s.rangeResponse(&result), nil
-}
-
-// unreservedKeysMax is how many keys a page may have without a reservation, as in etcd's API.
-const unreservedKeysMax = 512
-
-// reservePage counts the keys of a page, and waits for their memory. If the page were built first,
-// every call that the gate admits could hold megabytes that no budget counts.
-func (c *callState) reservePage(r kv.Range) *service.Failure {
-	if c.pinned || len(r.End) == 0 || r.CountOnly || r.Limit <= unreservedKeysMax {
-		return nil
-	}
-	counted, f := c.s.ReadRange(&kv.Range{Key: r.Key, End: r.End, Revision: r.Revision, CountOnly: true})
-	if f != nil {
-		return f
-	}
-	keys := min(int(counted.Count), r.Limit, r.BytesMax) // a key has at least one byte
-	bytes := int64(keys * service.KeyBytes)
-	if keys <= unreservedKeysMax || c.hold.CoverIfSpare(bytes) || c.pin(bytes+int64(r.BytesMax)) {
-		return nil
-	}
-	return service.BudgetFull(c.s.Leaving)
 }
 
 // List streams all pages of a range at one revision. A slow client holds at most one page, plus
@@ -79,11 +54,11 @@ func (k kvService) List(q *kvpb.RangeRequest, stream grpc.ServerStreamingServer[
 		return err
 	}
 	r.BytesMax = 0 // service.List divides the range into pages
-	l, caller := s.NewList(r, &callOf(ctx).hold, callOf(ctx).pin), s.newCaller(ctx)
+	l, caller := s.NewList(r, &callOf(ctx).hold, callOf(ctx)), s.newCaller(ctx)
 	for {
 		page, last, f := l.Next()
 		if f != nil {
-			return s.fail(ctx, f)
+			return s.failOrContext(ctx, f)
 		}
 		if err := stream.Send(s.rangeResponse(&page)); err != nil || last {
 			return err

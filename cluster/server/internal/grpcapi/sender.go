@@ -126,12 +126,19 @@ func (c *callState) leaving() *admission.Claim {
 	return &c.sender().claim
 }
 
-// pin reserves bytes of the budget for responses until the call ends. It returns false if they are
-// not granted within Options.RequestTimeout.
-func (c *callState) pin(bytes int64) bool {
+// Pin implements service.Pinner.
+func (c *callState) Pin(bytes int64, timeout time.Duration) bool {
 	c.leaveGate()
-	c.pinned = c.leaving().Pin(c, bytes, c.s.RequestTimeout)
+	c.pinned = c.leaving().Pin(c, bytes, timeout)
 	return c.pinned
+}
+
+// Unpin implements service.Pinner.
+func (c *callState) Unpin() {
+	if c.pinned {
+		c.pinned = false
+		c.leaving().Unpin()
+	}
 }
 
 // finishSending is called when the handler returns. From then on the client can be evicted for
@@ -203,7 +210,8 @@ func isSmall(message any, size int) bool {
 	return size <= admission.SmallBytesMax && !inParts
 }
 
-// keysBytes estimates the memory of the keys that a response refers to.
+// keysBytes estimates the memory of the keys that a response refers to, unless only a
+// service.KeyReader can have read them.
 func keysBytes(message any) int64 {
 	switch r := message.(type) {
 	case *parts.Response:
@@ -213,8 +221,6 @@ func keysBytes(message any) int64 {
 		return int64(keys * PageKeyBytes)
 	case *etcdpb.LeaseLeasesResponse:
 		return int64(len(r.Leases) * PageKeyBytes / 2)
-	case *kvpb.RangeResponse:
-		return int64(len(r.Items) * service.KeyBytes)
 	case *kvpb.ListLeasesResponse:
 		return int64(service.LeasesBytes(r))
 	}
@@ -237,7 +243,7 @@ func (c *callState) readWithinMemory(handle func() (any, error)) (any, error) {
 	} else {
 		bytes += int64(encodedSize(r, protobuf.MarshalOptions{}))
 	}
-	if !c.pin(bytes) {
+	if !c.Pin(bytes, c.s.RequestTimeout) {
 		return nil, c.s.failOrContext(c, service.BudgetFull(c.s.Leaving))
 	}
 	return handle()

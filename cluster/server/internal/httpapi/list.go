@@ -84,7 +84,7 @@ func (x *exchange) serveList() {
 		return
 	}
 	l := &listReader{x: x, base64: q.base64}
-	l.list = x.s.NewList(q.r, &x.hold, l.pinKeys)
+	l.list = x.s.NewList(q.r, &x.hold, l)
 	page, last, f := l.nextPage(x.s.RequestTimeout)
 	if !x.check(f) {
 		return
@@ -147,16 +147,24 @@ type listReader struct {
 	x         *exchange
 	list      *service.List
 	base64    bool
-	keysBytes int64 // what is pinned for the keys of a long list, or 0
+	keysBytes int64 // what is pinned for the keys, or 0
 	pageBytes int   // bounds the JSON of the last page that was read
 }
 
-// pinKeys reserves memory for the keys of a long list until the response ends.
-func (l *listReader) pinKeys(bytes int64) bool {
-	if l.x.claim().Pin(l.x.r.Context(), bytes, l.x.s.RequestTimeout) {
+// Pin implements service.Pinner.
+func (l *listReader) Pin(bytes int64, timeout time.Duration) bool {
+	if l.x.claim().Pin(l.x.r.Context(), bytes, timeout) {
 		l.keysBytes = bytes
 	}
 	return l.keysBytes == bytes
+}
+
+// Unpin implements service.Pinner.
+func (l *listReader) Unpin() {
+	if l.keysBytes != 0 {
+		l.keysBytes = 0
+		l.x.claim().Unpin()
+	}
 }
 
 // nextPage returns the next page and whether it is the last, once memory is reserved for its JSON.

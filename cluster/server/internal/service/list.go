@@ -17,17 +17,14 @@ type List struct {
 	more     bool   // the range has keys after those in buffered
 	revision uint64 // at which all keys are read; 0 before the first read
 	count    uint64 // keys in the entire range
-	pin      func(bytes int64) bool
-	pinned   bool
-	hold     *admission.Hold
+	reader   *KeyReader
 	pacer    *pace.Pacer
 }
 
-// NewList starts a list. If it must read many keys at once, it calls pin to reserve their memory
-// until the response ends. Otherwise they count against the call's hold.
-func (s *Service) NewList(r kv.Range, hold *admission.Hold, pin func(bytes int64) bool) *List {
+// NewList starts a list. Its keys count against the call's hold, or against the budget.
+func (s *Service) NewList(r kv.Range, hold *admission.Hold, budget Pinner) *List {
 	return &List{
-		s: s, remaining: r, limited: r.Limit > 0, more: true, pin: pin, hold: hold,
+		s: s, remaining: r, limited: r.Limit > 0, more: true, reader: s.NewKeyReader(hold, budget),
 		pacer: pace.Begin(s.Backend.Machine().Revision),
 	}
 }
@@ -57,25 +54,17 @@ func (l *List) Next() (page kv.RangeResult, last bool, f *Failure) {
 }
 
 // readPart reads the next part of the range into buffered.
-func (l *List) readPart() *Failure {
+func (l *List) readPart() (f *Failure) {
+	var result kv.RangeResult
 	r, first := l.remaining, l.revision == 0
-	part := ListPartKeys
-	if first {
-		part = l.firstPartKeys()
+	l.buffered = nil // its array holds the last part's values
+	if first && l.reserveAll(&r) {
+		result, f = l.s.ReadRange(&r)
+	} else {
+		result, f = l.reader.ReadPart(r)
 	}
-	if !l.limited || r.Limit > part {
-		r.Limit = part
-	}
-	result, f := l.s.ReadRange(&r)
 	if f != nil {
 		return f
-	}
-	if bytes := int64(len(result.Items) * KeyBytes); !l.pinned && !l.hold.CoverIfSpare(bytes) {
-		// Drop the keys, and read them again when there is memory for them and for a page.
-		if l.pinned = l.pin(bytes + ListPageBytes); !l.pinned {
-			return BudgetFull(l.s.Leaving)
-		}
-		return l.readPart()
 	}
 	if first {
 		l.revision, l.count = result.Revision, result.Count
@@ -91,29 +80,31 @@ func (l *List) readPart() *Failure {
 	return nil
 }
 
-// firstPartKeys returns how many keys to read first. If the store keeps no history, any write would
-// make the list's revision unreadable. Then all keys are read at once, provided that there is
-// memory for them.
-func (l *List) firstPartKeys() int {
+// reserveAll reports whether to read all keys at once, and then limits r to those that it has
+// reserved memory for. That is needed if the store keeps no history, since any write would make the
+// list's revision unreadable.
+func (l *List) reserveAll(r *kv.Range) bool {
 	m := l.s.Backend.Machine()
-	if l.remaining.CountOnly || m.Compacted() < m.Revision() {
-		return ListPartKeys
+	if r.CountOnly || m.Compacted() < m.Revision() {
+		return false
 	}
-	counting := l.remaining
+	counting := *r
 	counting.CountOnly = true
 	counted, err := m.Range(&counting)
-	if err != nil || counted.Count <= ListPartKeys {
-		return ListPartKeys
-	}
-	wanted := counted.Count + ListPartKeys // keys may be created after the count
+	keys := int(counted.Count)
+	keys += min(keys+unreservedKeysMax, ListPartKeys) // keys may be created after the count
 	if l.limited {
-		wanted = min(wanted, uint64(l.remaining.Limit))
+		keys = min(keys, r.Limit)
 	}
-	if wanted > ListedKeysMax || l.pinned || !l.pin(l.s.LookupBytes(int(wanted))) {
-		return ListPartKeys
+	if err != nil || keys > ListedKeysMax {
+		return false
 	}
-	l.pinned = true
-	return int(wanted)
+	spared := keys <= 2*ListPartKeys && l.reader.hold.CoverIfSpare(resultBytes(keys, 0))
+	if !spared && !l.reader.budget.Pin(l.s.LookupBytes(keys)+ListPageBytes, l.s.RequestTimeout) {
+		return false
+	}
+	r.Limit = keys
+	return true
 }
 
 // ContinueAfter narrows a range to the keys that follow key in the range's direction.

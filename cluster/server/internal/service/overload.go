@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -36,6 +37,7 @@ func (s *Service) InitHold(h *admission.Hold, m Method) {
 		h.Quota = s.Streams
 	}
 	h.Urgent = methods[m].flags&urgent != 0
+	h.ReadOnly = h.Quota == s.Calls && methods[m].role == access.Read && m != MethodTxn
 }
 
 // QuotaFull refuses a call that does not fit into a quota.

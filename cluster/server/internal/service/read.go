@@ -15,7 +15,7 @@ const (
 	PageKeysMax = 16 << 10
 	// ListPageBytes is the size of a List's pages. One page at a time waits for the client.
 	ListPageBytes = 256 << 10
-	// ListPartKeys is how many keys a List reads from the store at a time.
+	// ListPartKeys is the most keys that a List reads from the store at a time.
 	ListPartKeys = 4 << 10
 	// ListedKeysMax is how many keys a List reads at once if the store keeps no history.
 	ListedKeysMax = 1 << 20
