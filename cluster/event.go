@@ -79,6 +79,9 @@ const (
 	EventMemberReport
 	// EventCrowded says that clients' calls have lately waited because the driver's CPUs are busy.
 	EventCrowded
+	// EventHeap (Index, ID) reports the driver's memory after a garbage collection. Index holds the
+	// bytes that it could not free, and ID the part of them that is unused space between objects.
+	EventHeap
 )
 
 // Event is an input to Node.Step. Its Kind determines which other fields are used.

@@ -64,7 +64,9 @@ func (c *Config) fitMemory(bytes uint64) uint64 {
 }
 
 func (n *Node) tailBounds() (usual, pinned tailBounds) {
-	return n.config.tail(uint64(n.machine.DataBytes() + n.machine.HistoryBytes()))
+	usual, pinned = n.config.tail(uint64(n.machine.DataBytes() + n.machine.HistoryBytes()))
+	usual.bytes, pinned.bytes = n.fitHeap(usual.bytes, usual.bytes/4), n.fitHeap(pinned.bytes, usual.bytes/2)
+	return usual, pinned
 }
 
 // trimLogCache bounds the entries in memory. A trimmed entry is applied and durable, and stays on

@@ -14,6 +14,8 @@ const (
 	busyTickEntries = 8
 	// busyMaintainDivisor divides Config.MaintainSteps on a busy node.
 	busyMaintainDivisor = 8
+	// urgentMaintainFactor multiplies it while puts may have to wait for a defragmentation.
+	urgentMaintainFactor = 4
 )
 
 // onTick records the node's applied index at a tick.
@@ -23,6 +25,9 @@ func (p *maintenancePace) onTick(applied uint64) {
 
 // maintain does the background work of one Step, and reports whether another Step must follow.
 func (n *Node) maintain() (more bool) {
+	if n.isDefragUrgent() {
+		return n.machine.Maintain(n.config.MaintainSteps * urgentMaintainFactor)
+	}
 	if n.maintenance.busy {
 		n.machine.Maintain(n.config.MaintainSteps / busyMaintainDivisor)
 		return false

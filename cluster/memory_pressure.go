@@ -4,8 +4,8 @@ import "go.etcd.io/raft/v3/raftpb"
 
 // The limits on data and history bound a node's memory in the steady state. It may temporarily need
 // much more, if writes arrive faster than they are applied, than a snapshot is written, or than
-// deleted keys are freed. Each of these causes passes by itself, so the cluster applies
-// backpressure to puts until then:
+// deleted keys are freed and their holes closed. Each of these causes passes by itself, so the
+// cluster applies backpressure to puts until then:
 //
 //   - A follower that is near its memory limit reports that in its heartbeat responses.
 //   - A leader refuses puts as overloaded if it is near its own limit, or if the voters with enough
@@ -31,11 +31,15 @@ func (n *Node) overMemoryLimit() bool { return n.memoryFull(n.config.MemoryLimit
 
 // memoryFull reports whether the node's estimated memory use has reached four fifths of
 // Config.MemoryLimit plus margin bytes. It is false unless a noticeable part of that memory (1/32
-// of the limit, plus margin) is temporary, because pausing puts would then free nothing.
+// of the limit, plus margin) is temporary, because pausing puts would then free nothing. A
+// measured heap may be full earlier; see isHeapFull.
 func (n *Node) memoryFull(margin uint64) bool {
 	limit := n.config.MemoryLimit
 	if limit == 0 {
 		return false
+	}
+	if n.isHeapFull(margin / 2) {
+		return true
 	}
 	// A fifth of the limit is reserved for the program and for garbage. buffers is a fixed
 	// allowance, chosen from measurements, for the requests and entries in flight.

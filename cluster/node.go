@@ -46,6 +46,7 @@ type Node struct {
 	// memberVersions holds, by node id, what each peer has reported. To keep the node
 	// deterministic, the map is never iterated.
 	memberVersions map[uint64]memberVersion
+	heap           heapReport
 	// memberMemory holds each member's Config.MemoryBytes. To keep the node deterministic, the map
 	// is never iterated.
 	memberMemory map[uint64]uint64
@@ -205,6 +206,8 @@ func (n *Node) handle(e *Event) {
 		n.onReport(e.Peer, e.Report)
 	case EventCrowded:
 		n.health.shedding.crowded = true
+	case EventHeap:
+		n.onHeap(e.Index, e.ID)
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}

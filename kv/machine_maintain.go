@@ -43,13 +43,14 @@ func (m *Machine) Maintain(steps int) (more bool) {
 	catchUp := min((m.meter.used-since.work)/KeyWork, uint64(m.knobs.CatchUpKeys.Or(catchUpKeysMax)))
 	m.meter.allow(steps + int(catchUp))
 	more = m.createTombstones()
-	since.backlog = m.trimHistory(steps + int(m.history.end-since.writes))
+	written := int(m.history.end - since.writes)
+	since.backlog = m.trimHistory(steps + written)
 	more = more || since.backlog || m.clearFreedCells(steps)
 	m.meter.endStep()
 	since.work, since.writes = m.meter.used, m.history.end
 	if !more && !m.Frozen() {
 		m.history.shrink()
-		more = m.rebuildShard() || m.defragment(steps)
+		more = m.rebuildShard() || m.defragment(steps, written)
 	}
 	m.publish()
 	return more

@@ -3,6 +3,8 @@ package kv
 import (
 	"bytes"
 	"fmt"
+	"math/rand/v2"
+	"reflect"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -84,4 +86,74 @@ func TestAForgottenHistoryKeepsNoBlocks(t *testing.T) {
 	maintainWhileIdle(m.Maintain)
 	require.Len(t, m.history.blocks.Load().list, 1)
 	require.Zero(t, m.HistoryBytes())
+}
+
+// A pass of several rounds leaves no old version in its span, whatever is written meanwhile, and
+// changes nothing that readers see.
+func TestDefragmentMovesKeysAndHistory(t *testing.T) {
+	limits := DefaultLimits()
+	limits.HistoryBytes = 8 << 20
+	m, untouched := newLeaseMachine(t, limits), newLeaseMachine(t, limits)
+	random := rand.New(rand.NewPCG(1, 2))
+	const keys = 3000
+	write := func(i int, kind CommandKind, keep bool) {
+		// The key is so long that its tombstone shares it.
+		c := &Command{Kind: kind, Key: fmt.Appendf(nil, "%080d", i), KeepValue: keep}
+		if kind == Put && !keep {
+			c.Value = bytes.Repeat([]byte{byte(i)}, random.IntN(16_000))
+		}
+		applyTimed(t, m, 0, c)
+		applyTimed(t, untouched, 0, c)
+	}
+	for i := range keys {
+		write(i, Put, false)
+	}
+	m.Defragment(1<<30, 1<<20)
+	require.False(t, m.Defragmenting(), "the store has freed nothing, so the holes are not its own")
+	for range keys {
+		write(random.IntN(keys), Put, false)
+	}
+	m.Defragment(1<<19, 1<<20)
+	require.False(t, m.Defragmenting(), "new values have filled the holes")
+
+	m.Defragment(1<<30, 1<<20)
+	require.Greater(t, m.defrag.rounds, 1)
+	for i, key := range random.Perm(keys) {
+		write(key, []CommandKind{Put, Put, Delete}[i%3], i%3 == 1)
+		if !m.Maintain(256) {
+			break
+		}
+	}
+	require.False(t, m.Defragmenting())
+	moved := 0
+	requireMoved := func(v *version) {
+		if owner := v.owner(); !owner.deleted() && owner.modRevision <= m.defrag.startRevision {
+			require.True(t, owner.packed(), "revision %d", v.modRevision)
+			moved++
+		}
+	}
+	m.each(requireMoved)
+	for number := m.history.begin; number < m.history.end; number++ {
+		now, was := m.history.load(number)
+		requireMoved(was)
+		requireMoved(now)
+	}
+	require.Greater(t, moved, keys/2)
+	for _, revision := range []uint64{m.Compacted(), m.Revision() - 10, m.Revision()} {
+		all := &Range{Key: []byte{0}, End: []byte{0}, Revision: revision}
+		want, err := untouched.Range(all)
+		require.NoError(t, err)
+		got, err := m.Range(all)
+		require.NoError(t, err)
+		require.True(t, reflect.DeepEqual(want, got), "revision %d", revision)
+	}
+	m.Defragment(1<<30, 4<<20)
+	require.False(t, m.Defragmenting(), "holes that a pass has left start no other")
+
+	limits.HistoryBytes = 0
+	applyTimed(t, m, 0, &Command{Kind: SetLimits, Limits: &limits})
+	write(0, Put, false)
+	maintainWhileIdle(m.Maintain)
+	checkStore(t, &m.store)
+	checkFullyTrimmed(t, &m.store)
 }

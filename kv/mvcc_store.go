@@ -387,9 +387,7 @@ func (s *store) trimHistory(writes int) (more bool) {
 		}
 		s.putBytes -= now.putBytes()
 		s.encodedBytes -= encodedBytes(now, was)
-		if was.packed() {
-			s.defrag.garbage += was.dataBytes()
-		}
+		s.defrag.countTrimmed(now, was)
 		if now.deleted() {
 			s.purgeTombstone(now)
 		}

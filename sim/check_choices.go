@@ -59,6 +59,9 @@ func (p *process) checkLaggard(s *cluster.Status, q cluster.PeerStatus, firstBef
 			return true
 		}
 	}
+	if p.reportsHeap() { // the entries may not fit
+		return false
+	}
 	if v, bytes := p.w.checks.view(p), 0; firstBefore <= q.Next && q.Next < s.FirstIndex && v.first < s.FirstIndex {
 		kept := v.entries[s.FirstIndex-1-v.first:] // with the last one that was dropped
 		for i := range kept {

@@ -15,8 +15,23 @@ func onTick(w *World, ev *event) {
 			p.inbox.Event(cluster.Event{Kind: cluster.EventCrowded})
 		}
 	}
+	p.reportHeap()
 	p.inbox.Tick()
 	p.wake(0)
+}
+
+// reportsHeap reports whether the node gets measurements of its heap.
+func (p *process) reportsHeap() bool {
+	return p.knobs().DefragGainBytes != 0 && p.memoryBytes() > 0 && !p.runsOlderRelease()
+}
+
+// reportHeap sometimes reports a heap of any size up to the memory limit. No result may depend on
+// it.
+func (p *process) reportHeap() {
+	if p.reportsHeap() && p.random.Between(0, 3) == 0 {
+		retained := uint64(p.random.Between(0, int64(2*p.memoryBytes())))
+		p.inbox.Event(cluster.Event{Kind: cluster.EventHeap, Index: retained, ID: retained / 4})
+	}
 }
 
 // enqueue adds an event to the replica's inbox, and schedules the handling of the inbox.

@@ -463,6 +463,7 @@ func (h *Host) startNode(forming context.Context) error {
 func (h *Host) runTicker() {
 	ticker := time.NewTicker(time.Duration(h.config.Raft.Tick))
 	defer ticker.Stop()
+	var heap heapSampler
 	for {
 		select {
 		case <-h.ctx.Done():
@@ -470,6 +471,9 @@ func (h *Host) runTicker() {
 		case <-ticker.C:
 			if h.server.IsCrowded() {
 				h.queue.pushEvent(cluster.Event{Kind: cluster.EventCrowded})
+			}
+			if e, ok := heap.sample(); ok {
+				h.queue.pushEvent(e)
 			}
 			h.queue.tick()
 		}

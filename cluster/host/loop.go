@@ -257,6 +257,7 @@ func (l *loop) publishStatus(now int64, tick bool) {
 	l.host.logContradictions(l.host.status.Swap(&s).Contradictions, s.Contradictions)
 	l.host.watches.membership.Store(new(byID.Membership))
 	l.host.server.ShedLoad(s.ShedsLoad)
+	l.host.server.SetMemoryShort(l.replica.Node().MemoryUse().Short)
 	l.memberLog.update(l.host.log, l.host.metrics.slowHandOvers, &s)
 	if l.unready.Over(now, s.Ready) {
 		l.host.watches.cancelAllUnready()

@@ -44,33 +44,51 @@ const (
 // smallNode is a node with a limit of memoryLimit, which a cgroup enforces if one can be made.
 type smallNode struct {
 	*testing.T
-	pid                     int
-	http, grpc, etcd, admin string
-	conn                    *grpc.ClientConn
-	kv                      pb.KVClient
+	pid                           int
+	http, grpc, etcd, admin, peer string
+	conn                          *grpc.ClientConn
+	kv                            pb.KVClient
 }
 
-func startSmallNode(t *testing.T) smallNode {
-	first, err := process.FreePorts(5)
+func startSmallNode(t *testing.T) smallNode { return startSmallNodes(t, 1)[0] }
+
+// startSmallNodes starts a cluster, and waits until it is ready.
+func startSmallNodes(t *testing.T, count int) (nodes []smallNode) {
+	first, err := process.FreePorts(5 * count)
 	require.NoError(t, err)
-	at := func(i int) string { return "127.0.0.1:" + strconv.Itoa(first+i) }
-	n := smallNode{T: t, http: at(0), grpc: at(1), etcd: at(2), admin: at(3)}
-	serve := exec.Command(binary, "serve", "--node=1", "--data-dir="+t.TempDir(), "--memory-limit=256MiB",
-		"--http-address="+n.http, "--grpc-address="+n.grpc, "--etcd-address="+n.etcd, "--admin-address="+n.admin,
-		"--peer-address="+at(4))
+	var peers []string
+	for i := range count {
+		at := func(port int) string { return "127.0.0.1:" + strconv.Itoa(first+5*i+port) }
+		n := smallNode{T: t, http: at(0), grpc: at(1), etcd: at(2), admin: at(3), peer: at(4)}
+		nodes = append(nodes, n)
+		peers = append(peers, fmt.Sprintf("--peer=%d=%s,http=%s,grpc=%s", i+1, n.peer, n.http, n.grpc))
+	}
+	for i := range nodes {
+		nodes[i].start(i+1, peers)
+	}
+	for _, n := range nodes {
+		eventually(t, "the node is ready", func() bool { return isOK("http://" + n.http + "/readyz") })
+	}
+	return nodes
+}
+
+func (n *smallNode) start(number int, flags []string) {
+	t := n.T
+	serve := exec.Command(binary, "serve", fmt.Sprint("--node=", number), "--data-dir="+t.TempDir(),
+		"--memory-limit=256MiB", "--http-address="+n.http, "--grpc-address="+n.grpc, "--etcd-address="+n.etcd,
+		"--admin-address="+n.admin, "--peer-address="+n.peer)
+	serve.Args = append(serve.Args, flags...)
 	group := memoryCgroup(t)
 	require.NoError(t, serve.Start())
 	t.Cleanup(func() { serve.Process.Kill(); serve.Wait() })
 	if n.pid = serve.Process.Pid; group != "" {
 		require.NoError(t, os.WriteFile(group+"/cgroup.procs", []byte(strconv.Itoa(n.pid)), 0))
 	}
-	eventually(t, "the node is ready", func() bool { return isOK("http://" + n.http + "/readyz") })
 	conn, err := grpc.NewClient(n.etcd, grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)))
 	require.NoError(t, err)
 	t.Cleanup(func() { conn.Close() })
 	n.conn, n.kv = conn, pb.NewKVClient(conn)
-	return n
 }
 
 // memoryCgroup makes a cgroup of version 1 below that of the test, or says why it can't and returns
@@ -82,8 +100,8 @@ func memoryCgroup(t *testing.T) string {
 		t.Log("no cgroup of version 1 for memory: only the peak of resident memory is checked")
 		return ""
 	}
-	dir := filepath.Join("/sys/fs/cgroup/memory", string(path[1]), "lockstep-test-"+strconv.Itoa(os.Getpid()))
-	if err := os.Mkdir(dir, 0o755); err != nil {
+	dir, err := os.MkdirTemp(filepath.Join("/sys/fs/cgroup/memory", string(path[1])), "lockstep-test-")
+	if err != nil {
 		t.Logf("only the peak of resident memory is checked: %v", err)
 		return ""
 	}
@@ -127,13 +145,19 @@ func (n smallNode) fill() {
 
 // peakBytes returns the peak of the node's resident memory since the last call.
 func (n smallNode) peakBytes() int {
-	dir := "/proc/" + strconv.Itoa(n.pid)
-	status, err := os.ReadFile(dir + "/status")
+	peak := n.statusBytes("VmHWM")
+	// If this fails, the earlier peak counts too.
+	os.WriteFile(fmt.Sprintf("/proc/%d/clear_refs", n.pid), []byte("5"), 0)
+	return peak
+}
+
+// statusBytes returns a size from the status of the node's process.
+func (n smallNode) statusBytes(field string) int {
+	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", n.pid))
 	require.NoError(n, err)
-	peak := regexp.MustCompile(`VmHWM:\s*(\d+)`).FindSubmatch(status)
-	require.NotNil(n, peak, "the node has ended")
-	os.WriteFile(dir+"/clear_refs", []byte("5"), 0) // if this fails, the earlier peak counts too
-	kib, _ := strconv.Atoi(string(peak[1]))
+	found := regexp.MustCompile(field + `:\s*(\d+)`).FindSubmatch(status)
+	require.NotNil(n, found, "the node has ended")
+	kib, _ := strconv.Atoi(string(found[1]))
 	return kib << 10
 }
 
@@ -252,6 +276,9 @@ func TestNoCallerExhaustsANode(t *testing.T) {
 			n.flood(n.etcd, 2, stalled(5000, 0, grpcCall(etcdRange, somePage)))
 			page := &kvpb.RangeRequest{Key: small.Key, RangeEnd: small.RangeEnd}
 			n.flood(n.grpc, 2, stalled(500, 0, grpcCall("/lockstep.kv.v1.KV/Range", page)))
+		}},
+		{"unread ranges of all keys", func(n smallNode) {
+			n.flood(n.etcd, 2, stalled(150, 0, grpcCall(etcdRange, small)))
 		}},
 		{"unread lists", func(n smallNode) {
 			n.flood(n.http, 600, http1("GET /keys?prefix=small/ HTTP/1.1\r\nHost: localhost\r\n\r\n"))
