@@ -59,6 +59,7 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 	hinted := a.Hinted && !op.isPinned() && c.target.followHint(now, a.Leader, a.Term, a.Outcome == Done)
 	if a.Outcome == Done {
 		c.target.markAlive(op.lastNode)
+		c.noteOwnCluster(op.lastNode)
 		return c.handleDone(now, random, op, &a)
 	}
 	if a.isUnknown() && op.mayWrite() {

@@ -79,10 +79,16 @@ func (c *Client) Identified(node int, r *kvpb.MembersResponse) (foreign bool) {
 		}
 	}
 	id.instances, id.last = list, r
-	if named {
-		id.candidate = nil
-	}
+	c.noteOwnCluster(node)
 	return false
+}
+
+// noteOwnCluster records that the client's cluster has responded at a node's address. Otherwise two
+// short outages, an hour apart, would count as one.
+func (c *Client) noteOwnCluster(node int) {
+	if node < c.config.Nodes {
+		c.identity.candidate = nil
+	}
 }
 
 // Verified restarts the clock of an attempt that had to wait for its node's members, and returns

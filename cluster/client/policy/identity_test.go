@@ -50,6 +50,14 @@ func TestAdoptionNeedsAMajorityOrThirtySeconds(t *testing.T) {
 	}
 }
 
+func TestTwoShortOutagesCauseNoAdoption(t *testing.T) {
+	c, op := clientOfABC(t), &Operation{Kind: Read}
+	require.False(t, survey(c, 0, "", "", "xyz"))
+	c.Start(0, 0, op)
+	c.Answered(0, 0, op, op.attempt, Answer{Outcome: Done})
+	require.False(t, survey(c, 3600, "", "", "xyz"))
+}
+
 func TestWhichClusterContinuesAnother(t *testing.T) {
 	require.Equal(t, int64(kv.RestoreGap/2), int64(restoreJump))
 	before, after := membersOf("ab"), membersOf("x")
