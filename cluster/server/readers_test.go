@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
@@ -73,3 +75,42 @@ func TestReadsAreRefusedBeforeWrites(t *testing.T) {
 	_, err = client.Put(t.Context(), &kvpb.PutRequest{Key: []byte("other")})
 	require.NoError(t, err)
 }
+
+func TestASmallPageDoesNotWaitForLargeOnes(t *testing.T) {
+	own, _ := startWithKeys(t, 100, 100)
+	lists := admission.Hold{Quota: own.Calls}
+	lists.Add(own.Calls.Limit / 2)
+	for own.Leaving.Usage().Waiting == 0 {
+		page := new(admission.Claim)
+		page.Init(own.Leaving, nil, nil)
+		page.Request(admission.Size{Own: 2 << 20}, func(bool) {})
+		defer page.Close()
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	defer cancel()
+	page, err := kvpb.NewKVClient(own.dial()).Range(ctx, prefixed("k"))
+	require.NoError(t, err)
+	require.Len(t, page.Items, 100)
+}
+
+// The history is empty after a compaction, but it keeps the list's revision readable.
+func TestAListAfterACompactionIsReadInParts(t *testing.T) {
+	own, _ := startWithKeys(t, 100, 100_000)
+	compact := func() { own.node.apply(&kv.Command{Kind: kv.Compact, Revision: own.node.machine.Revision()}) }
+	compact()
+	list := own.NewList(kv.Range{Key: []byte("k"), End: []byte("l")}, &admission.Hold{Quota: own.Calls}, noPins{})
+	page, last, f := list.Next()
+	require.Nil(t, f)
+	own.node.write("other", "v")
+	compact()
+	held, counted := 0, own.Calls.Usage().Bytes
+	for ; f == nil && !last; page, last, f = list.Next() {
+		held += len(page.Items) * 100_000
+	}
+	require.LessOrEqual(t, int64(held), counted)
+}
+
+type noPins struct{}
+
+func (noPins) Pin(int64, time.Duration) bool { return false }
+func (noPins) Unpin()                        {}

@@ -34,6 +34,8 @@ func (s *Service) NewKeyReader(hold *admission.Hold, budget Pinner) *KeyReader {
 const (
 	// unreservedKeysMax is how many keys a call may read without a reservation, like a single key.
 	unreservedKeysMax = admission.SmallBytesMax / KeyBytes
+	// measuredKeysMax is how many keys a call may read without one if it drops them at once.
+	measuredKeysMax = 512
 	// A part of a list has at most 1/partsPerQuota of the calls' quota in keys and values.
 	partsPerQuota = 16
 	// A part that has to wait for memory is smaller, so that many slow readers can take turns.
@@ -65,7 +67,7 @@ func (k *KeyReader) Read(r kv.Range) (kv.RangeResult, *Failure) {
 	if f != nil {
 		return kv.RangeResult{}, f
 	}
-	for dataBytes := r.BytesMax; ; {
+	for dataBytes := k.expectedBytes(&r, keys); ; {
 		reserved := resultBytes(keys, dataBytes)
 		if keys > unreservedKeysMax && !k.hold.CoverIfSpare(reserved) {
 			k.hold.ShrinkCover(0)
@@ -75,17 +77,32 @@ func (k *KeyReader) Read(r kv.Range) (kv.RangeResult, *Failure) {
 			}
 		}
 		result, f := k.s.ReadRange(&r)
-		found := 0
-		for i := range result.Items {
-			found += len(result.Items[i].Key) + len(result.Items[i].Value)
-		}
+		found := dataBytesOf(result.Items)
 		if used := resultBytes(len(result.Items), found); used <= reserved {
 			k.hold.ShrinkCover(used)
 			return result, f
 		}
-		// The first value is larger than BytesMax, or keys were created after the count.
-		keys, dataBytes = max(keys, len(result.Items)), max(dataBytes, found)
+		// The first value is larger than BytesMax, or the range has grown meanwhile.
+		keys, dataBytes = max(keys, len(result.Items)), max(dataBytes, found, r.BytesMax)
 	}
+}
+
+// expectedBytes returns how many bytes of keys and values to reserve for r. A short page that may
+// have to wait is measured, or it would queue behind the largest ones.
+func (k *KeyReader) expectedBytes(r *kv.Range, keys int) int {
+	isShort := unreservedKeysMax < keys && keys <= measuredKeysMax
+	if !isShort || k.hold.CoverIfSpare(resultBytes(keys, r.BytesMax)) {
+		return r.BytesMax
+	}
+	measured, _ := k.s.Backend.Machine().Range(r) // the real read reports an error
+	return min(r.BytesMax, dataBytesOf(measured.Items)*5/4)
+}
+
+func dataBytesOf(items []kv.KeyValue) (bytes int) {
+	for i := range items {
+		bytes += len(items[i].Key) + len(items[i].Value)
+	}
+	return bytes
 }
 
 // keysMax returns how many keys r may yield. It counts them only if that saves much memory or a

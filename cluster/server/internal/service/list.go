@@ -85,7 +85,7 @@ func (l *List) readPart() (f *Failure) {
 // list's revision unreadable.
 func (l *List) reserveAll(r *kv.Range) bool {
 	m := l.s.Backend.Machine()
-	if r.CountOnly || m.Compacted() < m.Revision() {
+	if limits := m.Limits(); r.CountOnly || limits.HistoryBytes > 0 && limits.HistoryMillis > 0 {
 		return false
 	}
 	counting := *r
