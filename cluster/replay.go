@@ -21,6 +21,12 @@ func (n *Node) replay(progress func(bytes, total int64) error) (err error) {
 	if total < replayChunksMin*int64(n.knobs.SnapshotChunkBytes.Or(kv.ChunkBytes)) {
 		return nil
 	}
+	// Nothing measures or defragments the heap meanwhile, and each write may leave a hole of its
+	// size. The applied entries make room for that.
+	if n.config.MemoryLimit > 0 {
+		n.heap.excess = uint64(total)
+		defer func() { n.heap.excess = 0 }()
+	}
 	n.machine.Replay(func(index uint64) ([]byte, bool) {
 		if index > last {
 			return nil, false

@@ -65,3 +65,15 @@ func TestASoleVoterCampaignsAtOnceIfNoOtherCanLead(t *testing.T) {
 	n.Step(Event{Kind: EventTick, Now: 1 + n.config.TickNanos})
 	require.NotEqual(t, Follower, n.role.State)
 }
+
+func TestAReplayKeepsFewerEntriesIfMemoryIsShort(t *testing.T) {
+	keptMiB := func(memoryLimit uint64) uint64 {
+		n, err := New(Config{ID: 1, Epoch: 2, MemoryLimit: memoryLimit}, recoveredLog(t, 120))
+		require.NoError(t, err)
+		require.Zero(t, n.heap)
+		return n.log.bytes >> 20
+	}
+	require.EqualValues(t, 7, keptMiB(0))
+	require.EqualValues(t, 7, keptMiB(256<<20))
+	require.EqualValues(t, 1, keptMiB(32<<20))
+}

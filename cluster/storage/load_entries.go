@@ -151,6 +151,8 @@ type entryLoader struct {
 	buffer  readBuffer
 	// owned is the unused rest of the last allocated array of entry structs.
 	owned []ownedEntry
+	// ownedBytes is the data of that array's entries, all of which any one of them keeps alive.
+	ownedBytes int
 	// block is the unused rest of the last buffer that was allocated for the data of small entries.
 	block []byte
 }
@@ -182,9 +184,10 @@ func (l *entryLoader) add(d decodedRecord, sp entrySpan) (reason string) {
 }
 
 func (l *entryLoader) copyEntry(e rawEntry) *raftpb.Entry {
-	if len(l.owned) == 0 {
-		l.owned = make([]ownedEntry, min(ownedEntriesMax, max(1, l.bytes/entryHeaderBytes)))
+	if len(l.owned) == 0 || l.ownedBytes >= spanBytesMax {
+		l.owned, l.ownedBytes = make([]ownedEntry, min(ownedEntriesMax, max(1, l.bytes/entryHeaderBytes))), 0
 	}
+	l.ownedBytes += len(e.data)
 	o := &l.owned[0]
 	l.owned = l.owned[1:]
 	l.bytes -= entryHeaderBytes + int64(len(e.data))
