@@ -17,7 +17,7 @@ import (
 // been replaced.
 //
 // A span is freed with its last version, and keys are scattered over the spans. Copying in key
-// order would thus need room for most of the store. So a full pass has several rounds, each for the
+// order would thus need room for most of the store. So a pass has several rounds, each for the
 // versions in one part of the address space. Addresses decide only in which round a version is
 // copied. No counter depends on them, so the work of Maintain stays deterministic.
 type defragmenter struct {
@@ -33,10 +33,7 @@ type defragmenter struct {
 	lowest                 int64 // the store's smallest size since a pass became due
 	stableCalls            int   // Maintain calls since the size last fell
 
-	full bool // the pass packs all versions, not only those packed before
-	// packLeaves is set for a store that has shrunk. In a full one, writes during reads would soon
-	// copy the leaves out of their blocks again.
-	packLeaves    bool
+	full          bool     // the pass packs all versions, not only those packed before
 	round, rounds int      // a pass is in progress while round < rounds
 	nextWrite     uint64   // the round continues at this position of the history
 	nextKey       string   // and then at this key's leaf
@@ -58,6 +55,8 @@ const (
 	defragRoundBytes  = 8 << 20
 	defragRoundsMax   = 16
 	defragStripeBytes = 1 << 20
+	// Blocks are in key order, so repacking needs room only for its copies of the history.
+	repackRoundsMax = 4
 
 	packBlockBytes    = 32 << 10 // least size of a shared block, which fills one Go heap span
 	packBlockVersions = 16       // a block has room for this many versions like its first
@@ -96,7 +95,6 @@ func (s *store) beginDefragIfDue() {
 	d.stableCalls++
 	if d.stableCalls >= k.DefragStableCalls.Or(defragStableCalls) {
 		s.beginDefrag(shrunk)
-		d.packLeaves = shrunk
 	}
 }
 
@@ -108,12 +106,14 @@ func (s *store) beginDefrag(full bool) {
 	}
 	d := &s.defrag
 	*d = defragmenter{
-		peak: d.peak, freed: d.freed, packedRevision: d.packedRevision, startRevision: s.revision.Load(), rounds: 1,
+		peak: d.peak, freed: d.freed, packedRevision: d.packedRevision, startRevision: s.revision.Load(),
+		rounds: repackRoundsMax,
 	}
 	if full {
 		d.full, d.peak, d.freed = true, s.size(), 0
-		d.rounds = int(min(1+s.size()/defragRoundBytes, defragRoundsMax))
+		d.rounds = defragRoundsMax
 	}
+	d.rounds = min(d.rounds, int(1+s.size()/defragRoundBytes))
 }
 
 // countTrimmed records that the history has dropped the version was, which now had replaced.
@@ -172,15 +172,13 @@ func (s *store) defragment(steps, written int) (more bool) {
 	return d.active()
 }
 
-// mustMove reports whether the current round copies v. Blocks are in key order already, so the
-// first round moves them all.
+// mustMove reports whether the current round copies v.
 func (d *defragmenter) mustMove(v *version) bool {
-	if d.round == 0 && v.packed() {
-		return v.packable()
-	}
 	stripe := v.address() / defragStripeBytes
-	isDue := d.full && int(stripe%uintptr(d.rounds)) == d.round
-	return isDue && !v.packed() && v.packable() && v.modRevision <= d.packedRevision
+	if int(stripe%uintptr(d.rounds)) != d.round || !v.packable() {
+		return false
+	}
+	return v.packed() || d.full && v.modRevision <= d.packedRevision
 }
 
 // moveVersion returns the copy of v, or nil if it stays. It updates the write that created v; the
@@ -243,8 +241,8 @@ func (s *store) defragKeys() int {
 	return int(l.n)
 }
 
-// defragLeaf returns the next B-tree leaf of the round. The first round may move it into a shared
-// block.
+// defragLeaf returns the next B-tree leaf of the round. The first round moves it into a shared
+// block, since a leaf keeps a span that it shares with values of its size.
 func (s *store) defragLeaf() (_ *leaf, f fences) {
 	d, tree := &s.defrag, &s.btree
 	tree.mu.Lock()
@@ -254,7 +252,7 @@ func (s *store) defragLeaf() (_ *leaf, f fences) {
 		tree.copyOnWrite(c)
 		c = &c.branch.children[c.branch.search(key, &f)]
 	}
-	if d.round > 0 || !d.packLeaves {
+	if d.round > 0 {
 		return c.leaf, f
 	}
 	if len(d.leaves) == 0 {
