@@ -3,6 +3,7 @@ package cluster
 import (
 	"testing"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"testing"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -123,8 +124,10 @@ func (r *jitterReader) Read(b []byte) (int, error) {
 const eventsMax = 50_000_000
 
 // Run simulates p until it completes or a check fails. p must be valid. Concurrent calls run one at
-// a time, because Run replaces crypto/rand.Reader to make the nodes' randomness repeatable.
+// a time, because Run replaces crypto/rand.Reader to make the nodes' randomness repeatable. It
+// turns on the assertions of all nodes in the process; one that fails panics.
 func Run(p *plan.Plan, o Options) Result {
+	invariant.Configure(true)
 	runMu.Lock()
 	defer runMu.Unlock()
 	w := newWorld(p, o)

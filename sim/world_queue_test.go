@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"

@@ -25,6 +25,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/chaos/strace"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/lockstepdb/lockstep/internal/testutil/binary"
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/sim/bugs"

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"testing"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/lockstepdb/lockstep/internal/testutil/binary"
 )
 

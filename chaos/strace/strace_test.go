@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/lockstepdb/lockstep/internal/testutil/binary"
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"pgregory.net/rapid"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/lockstepdb/lockstep/kv"
 )
 

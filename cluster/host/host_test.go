@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/transport"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/kv"

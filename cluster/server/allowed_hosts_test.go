@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/stretchr/testify/require"
 )
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"go.etcd.io/raft/v3/raftpb"

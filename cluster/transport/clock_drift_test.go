@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/stretchr/testify/require"
 )
 

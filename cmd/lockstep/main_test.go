@@ -15,6 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"

@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 )

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 )
 
 // applicant is an Applicant for node 3, as an Endpoint.

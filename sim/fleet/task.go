@@ -129,7 +129,8 @@ func panicOrigin() string {
 	panicking := false
 	for {
 		f, more := frames.Next()
-		if panicking && !strings.HasPrefix(f.Function, "runtime.") {
+		isHelper := strings.HasPrefix(f.Function, "runtime.") || strings.Contains(f.Function, "/lib/invariant.")
+		if panicking && !isHelper {
 			return fmt.Sprintf("%s (%s:%d)", filepath.Base(f.Function), filepath.Base(f.File), f.Line)
 		}
 		panicking = panicking || f.Function == "runtime.gopanic"

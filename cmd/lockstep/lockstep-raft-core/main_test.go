@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"testing"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/stretchr/testify/assert"
 )
 

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/harness/testbed"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 )
 
 func TestMain(m *testing.M) { testbed.Main(m) }

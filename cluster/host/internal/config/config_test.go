@@ -6,6 +6,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/stretchr/testify/require"
 )
 

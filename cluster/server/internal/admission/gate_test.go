@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/stretchr/testify/require"
 )
 

@@ -17,6 +17,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/apidoc"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 	"google.golang.org/genproto/googleapis/rpc/code"

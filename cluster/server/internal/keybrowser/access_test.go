@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 )
 
 func testToken(t *testing.T, b tab) {

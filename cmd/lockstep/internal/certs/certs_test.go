@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/stretchr/testify/require"
 )
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/stretchr/testify/require"
 )
 

@@ -6,14 +6,19 @@ import (
 	"io"
 	"os"
 	"runtime/debug"
+	"strconv"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // Main runs the command line of this process, and exits.
 func Main() {
+	if on, err := strconv.ParseBool(os.Getenv(invariant.Variable)); err == nil {
+		invariant.Configure(on)
+	}
 	os.Exit(Run(lock.Args(), os.Stdin, os.Stdout, os.Stderr))
 }
 

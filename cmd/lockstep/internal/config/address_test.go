@@ -8,6 +8,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/stretchr/testify/require"
 )
 

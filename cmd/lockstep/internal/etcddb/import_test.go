@@ -16,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/lockstepdb/lockstep/kv"
 )

@@ -20,6 +20,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 )

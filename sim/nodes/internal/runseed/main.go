@@ -27,6 +27,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/linearizability/report"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
@@ -50,6 +51,7 @@ var (
 )
 
 func main() {
+	invariant.Configure(os.Getenv(invariant.Variable) != "false")
 	flag.Parse()
 	for name := range strings.SplitSeq(*without, ",") {
 		if name != "" && !slices.Contains(workloads.Names(), name) {

@@ -1,0 +1,105 @@
+// Package invariant has the node's assertions:
+//
+//	invariant.Assert(applied <= commit, "applied index %d is committed (%d)", applied, commit)
+//	invariant.Equal(b.used, sum, "the used bytes are the sum of all reservations")
+//
+// They are off in production, since an assertion that a log entry violates would end every replica,
+// also after a restart. They are on in tests, in both simulators and in the nodes of chaos. Like
+// pebble's package invariants it serves all of those, but it needs no second build.
+//
+// An assertion changes no state, and holds under every fault and for every input. Its text states
+// what is true. Its arguments are evaluated in production too, so one that loops, allocates or can
+// panic belongs under `if invariant.Enabled()`.
+//
+// Functions that only serve assertions are in files named invariants*.go. `make sim-mutants`
+// mutates neither those nor their calls.
+package invariant
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+	"sync"
+	"sync/atomic"
+)
+
+// Variable is the environment variable with which a harness turns on the assertions of a process,
+// with the value "true". It is not a setting, and releases without assertions ignore it.
+const Variable = "OPTIONAL_LOCKSTEP_ASSERTIONS"
+
+// Prefix begins the message of each failed assertion.
+const Prefix = "assertion failed: "
+
+var (
+	enabled    atomic.Bool
+	configured sync.Once
+)
+
+// Configure turns the process's assertions on or off. Only the first call counts, so a benchmark
+// can overrule the simulator.
+func Configure(on bool) {
+	configured.Do(func() { enabled.Store(on) })
+}
+
+// Enabled reports whether assertions are on.
+func Enabled() bool { return enabled.Load() }
+
+// Violation is the value with which a failed assertion panics.
+type Violation string
+
+func (v Violation) Error() string { return Prefix + string(v) }
+
+// Assert panics if assertions are on and the condition is false. The values must be numbers,
+// booleans, strings or byte slices. It allocates nothing unless it panics.
+func Assert(condition bool, format string, values ...any) {
+	if !condition {
+		fail(format, values...)
+	}
+}
+
+// Equal panics if assertions are on and the values differ.
+func Equal[T comparable](got, want T, claim string) {
+	if got != want && Enabled() {
+		panic(Violation(fmt.Sprintf("%s: got %+v, want %+v", claim, got, want)))
+	}
+}
+
+func fail(format string, values ...any) {
+	if false {
+		_ = fmt.Sprintf(format, values...) // makes vet check the callers' formats
+	}
+	if !Enabled() {
+		return
+	}
+	copies := make([]any, len(values))
+	for i, v := range values {
+		copies[i] = clone(reflect.ValueOf(v))
+	}
+	panic(Violation(fmt.Sprintf(format, copies...)))
+}
+
+// clone copies a value for package fmt. The original would escape to the heap there, so each call
+// of Assert would allocate.
+func clone(v reflect.Value) any {
+	if !v.IsValid() {
+		return nil
+	}
+	c := reflect.New(v.Type()).Elem()
+	switch {
+	case v.CanInt():
+		c.SetInt(v.Int())
+	case v.CanUint():
+		c.SetUint(v.Uint())
+	case v.CanFloat():
+		c.SetFloat(v.Float())
+	case v.Kind() == reflect.Bool:
+		c.SetBool(v.Bool())
+	case v.Kind() == reflect.String:
+		c.SetString(strings.Clone(v.String()))
+	case v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8:
+		c.SetBytes(append([]byte{}, v.Bytes()...))
+	default:
+		return "a " + v.Type().String()
+	}
+	return c.Interface()
+}
