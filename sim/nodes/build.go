@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/devtools/mutate/mutant"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/overlay"
@@ -147,3 +148,18 @@ func (c *command) compile(ctx context.Context, sources map[string]string, v vari
 
 // overlayFile is the format of the go command's flag -overlay.
 type overlayFile struct{ Replace map[string]string }
+
+// mutatedSources returns the files that `make sim-mutants` replaces, or nil outside of it.
+func mutatedSources() (map[string]string, error) {
+	name := os.Getenv(mutant.OverlayVariable)
+	if name == "" {
+		return nil, nil
+	}
+	text, err := os.ReadFile(name)
+	if err != nil {
+		return nil, err
+	}
+	var f overlayFile
+	err = json.Unmarshal(text, &f)
+	return f.Replace, err
+}

@@ -135,8 +135,8 @@ func (c *command) buildAndRun(ctx context.Context) error {
 		if _, planted, err = c.buildPlanted(ctx); err == nil {
 			p = planted[0]
 		}
-	} else {
-		p, err = c.build(ctx, program{}, c.variant())
+	} else if p.sources, err = mutatedSources(); err == nil {
+		p, err = c.build(ctx, p, c.variant())
 	}
 	if err != nil {
 		return err

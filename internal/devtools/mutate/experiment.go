@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path"
 	"path/filepath"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
 )
@@ -16,7 +16,8 @@ import (
 type experiment struct {
 	options
 	sample  []*mutation
-	temp    string // holds the instrumented sources and the binaries
+	cpuMax  time.Duration // for each mutant
+	temp    string        // holds the instrumented sources and the binaries
 	overlay string
 	worker  string
 	journal *journal
@@ -27,7 +28,8 @@ type experiment struct {
 type result struct {
 	*mutation
 	search
-	Test string `json:"test,omitempty"` // a unit test that fails; tests run only if no seed fails
+	Test        string `json:"test,omitempty"` // a unit test that fails; tests run only if no seed fails
+	TestPackage string `json:"test_package,omitempty"`
 }
 
 // build compiles all mutants into one worker, and opens the journal of that build.
@@ -37,8 +39,23 @@ func (e *experiment) build(ctx context.Context) (err error) {
 		return err
 	}
 	e.worker = filepath.Join(e.temp, "worker")
+	if err := e.buildWorker(ctx); err != nil {
+		return err
+	}
+	binary, err := os.ReadFile(e.worker)
+	if err != nil {
+		return err
+	}
+	key := hash(string(binary), e.number, e.seeds, e.strategy, hasAssertions())
+	e.journal, err = openJournal(filepath.Join(reportsDir, "journal-"+key+".jsonl"))
+	return err
+}
+
+func (e *experiment) buildWorker(ctx context.Context) error {
 	args := []string{"build", "-buildvcs=false", "-trimpath", "-overlay", e.overlay, "-o", e.worker}
 	switch e.strategy {
+	case "nodes":
+		return e.buildNodes(ctx)
 	case "chaos":
 		args = append(args, "./cmd/lockstep")
 	case "swarm", "uniform":
@@ -46,16 +63,7 @@ func (e *experiment) build(ctx context.Context) (err error) {
 	default:
 		args = append(args, ownPackage)
 	}
-	if err := runGo(ctx, args...); err != nil {
-		return err
-	}
-	binary, err := os.ReadFile(e.worker)
-	if err != nil {
-		return err
-	}
-	key := hash(string(binary), e.number, e.seeds, e.strategy)
-	e.journal, err = openJournal(filepath.Join(reportsDir, "journal-"+key+".jsonl"))
-	return err
+	return runGo(ctx, args...)
 }
 
 // measure searches for each mutant, and then runs the tests of the survivors.
@@ -81,19 +89,7 @@ func (e *experiment) measure(ctx context.Context) ([]result, error) {
 	if err != nil || !e.tests {
 		return results, err
 	}
-
-	runTests := map[string]func(int) (string, error){}
-	for _, dir := range mutatedPackages {
-		runTests[dir] = e.testRunner(ctx, dir)
-	}
-	return results, e.forEach(ctx, "unit tests", e.workers, len(results), func(_ context.Context, i int) (err error) {
-		if r := &results[i]; r.Check == "" {
-			r.Test, err = once(e.journal, "tests "+r.ID+" "+hashOfTests(path.Dir(r.File)), func() (string, error) {
-				return runTests[path.Dir(r.File)](i + 1)
-			})
-		}
-		return err
-	})
+	return results, e.testSurvivors(ctx, results)
 }
 
 // forEach calls work for the numbers below end, on that many workers. It stops at the first error.

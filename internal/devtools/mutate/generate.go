@@ -5,18 +5,26 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"go/ast"
+	"go/build"
 	"go/parser"
 	"go/token"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
 
-// mutatedPackages are the packages that the core simulator runs.
-var mutatedPackages = []string{
+// corePackages are the packages that the core simulator runs.
+var corePackages = []string{
 	"kv", "cluster", "cluster/replica", "cluster/storage", "cluster/watch", "cluster/etcd", "internal/peering",
 }
+
+// unmutatedFile matches tests, assertions, and the old exported names that no node uses.
+var unmutatedFile = regexp.MustCompile(`_test\.go$|^invariants|^deprecated`)
+
+// assertionCall matches the function in a call that only serves assertions.
+var assertionCall = regexp.MustCompile(`^panic$|^invariant\.|(^|\.)(assert|track)[A-Z]\w*$`)
 
 // The kinds of mutations.
 const (
@@ -44,16 +52,17 @@ type mutation struct {
 	opening, between, closing string
 }
 
-// generate returns all mutations of the packages, in the order of the source.
-func generate(packages []string) (all []*mutation, _ error) {
-	for _, dir := range packages {
-		files, err := filepath.Glob(dir + "/*.go")
+// generate returns all mutations of the packages that the patterns match, in the order of the
+// source.
+func generate(patterns []string) (all []*mutation, _ error) {
+	for _, pattern := range patterns {
+		files, err := filepath.Glob(pattern + "/*.go")
 		if err != nil || len(files) == 0 {
-			return nil, fmt.Errorf("%s has no Go files: run this in the root of the repository", dir)
+			return nil, fmt.Errorf("%s has no Go files: run this in the root of the repository", pattern)
 		}
 		for _, file := range files {
-			// Files named deprecated*.go keep old exported names, and no node runs them.
-			if strings.HasSuffix(file, "_test.go") || strings.HasPrefix(filepath.Base(file), "deprecated") {
+			isBuilt, _ := build.Default.MatchFile(filepath.Split(file)) // the build reports an error
+			if !isBuilt || unmutatedFile.MatchString(filepath.Base(file)) {
 				continue
 			}
 			text, err := os.ReadFile(file)
@@ -117,11 +126,14 @@ func mutationsOf(name, text string) ([]*mutation, error) {
 
 // visit adds the mutations of a node. The stack has its ancestors, and ends with its parent.
 func (g *generator) visit(n ast.Node, stack []ast.Node) bool {
+	if g.isAssertion(n) {
+		return false
+	}
 	switch n := n.(type) {
 	case *ast.GenDecl:
 		return n.Tok == token.VAR // a constant can't call a function
 	case *ast.ExprStmt:
-		if call, ok := n.X.(*ast.CallExpr); ok && g.source(call.Fun) != "panic" {
+		if _, ok := n.X.(*ast.CallExpr); ok {
 			g.dropStatement(n, kindCall, nil)
 		}
 	case *ast.AssignStmt:
@@ -142,6 +154,29 @@ func (g *generator) visit(n ast.Node, stack []ast.Node) bool {
 		}
 	}
 	return true
+}
+
+// isAssertion reports whether a node only serves assertions, including those that always panic.
+// Its mutants would not be bugs of the node.
+func (g *generator) isAssertion(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.CallExpr:
+		return assertionCall.MatchString(g.source(n.Fun))
+	case *ast.ExprStmt:
+		return g.isAssertion(n.X)
+	case *ast.DeferStmt:
+		return g.isAssertion(n.Call)
+	case *ast.IfStmt:
+		isGuard := strings.HasPrefix(g.source(n.Cond), "invariant.Enabled()")
+		return n.Else == nil && (isGuard || g.onlyAsserts(n.Body.List))
+	case *ast.CaseClause:
+		return g.onlyAsserts(n.Body)
+	}
+	return false
+}
+
+func (g *generator) onlyAsserts(body []ast.Stmt) bool {
+	return len(body) > 0 && !slices.ContainsFunc(body, func(s ast.Stmt) bool { return !g.isAssertion(s) })
 }
 
 var movedBoundary = map[token.Token]string{token.LSS: "<=", token.LEQ: "<", token.GTR: ">=", token.GEQ: ">"}

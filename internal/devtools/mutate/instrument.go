@@ -51,15 +51,19 @@ func instrument(file, text string, sample []*mutation) string {
 func writeOverlay(dir string, sample []*mutation) (string, error) {
 	replace := map[string]string{}
 	for _, m := range sample {
-		if replace[m.File] != "" {
+		file, err := filepath.Abs(m.File) // complete nodes are built in another directory
+		if err != nil {
+			return "", err
+		}
+		if replace[file] != "" {
 			continue
 		}
 		text, err := os.ReadFile(m.File)
 		if err != nil {
 			return "", err
 		}
-		replace[m.File] = filepath.Join(dir, strings.ReplaceAll(m.File, "/", "_"))
-		if err := os.WriteFile(replace[m.File], []byte(instrument(m.File, string(text), sample)), 0o644); err != nil {
+		replace[file] = filepath.Join(dir, strings.ReplaceAll(m.File, "/", "_"))
+		if err := os.WriteFile(replace[file], []byte(instrument(m.File, string(text), sample)), 0o644); err != nil {
 			return "", err
 		}
 	}

@@ -1,4 +1,4 @@
-// Command mutate measures how many mechanically generated bugs the core simulator finds. Run it in
+// Command mutate measures how many mechanically generated bugs the simulators find. Run it in
 // the module's root: `make sim-mutants`. docs/evaluation.md has the method and the results.
 //
 // It draws a random sample of all mutations, and compiles them into one binary in which a variable
@@ -9,6 +9,10 @@
 // Arguments are the IDs of mutants to measure instead of a sample; their results are printed. The
 // same command resumes an interrupted measurement, or prints a finished one again, unless the code
 // has changed.
+//
+// With -strategy nodes it mutates the host, the transport and the servers, and searches with the
+// simulator of complete nodes; also pass -size 60 -seeds 200, since its seeds are slow. With
+// OPTIONAL_LOCKSTEP_ASSERTIONS=false it measures what is found without the node's assertions.
 //
 // To look for gaps in the checks, draw a new sample with -sample, and close each gap with a check
 // of its whole kind. Once a sample has guided a change, only a new one gives a fair figure.
@@ -34,7 +38,7 @@ import (
 const reportsDir = "reports/sim-mutants"
 
 // strategies are the ways to search. The first is that of `lockstep sim`.
-var strategies = []string{"scenarios", "swarm", "uniform", "chaos"}
+var strategies = []string{"scenarios", "swarm", "uniform", "chaos", "nodes"}
 
 // options holds the command's flags.
 type options struct {
@@ -57,20 +61,24 @@ func main() {
 func runExperiment() error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	e := &experiment{line: progress.NewLine(os.Stderr)}
+	e := &experiment{cpuMax: mutantCPUMax, line: progress.NewLine(os.Stderr)}
 	defer e.line.Clear()
-	flag.IntVar(&e.number, "sample", 2, "which sample to draw; each number gives other mutants and seeds")
+	flag.IntVar(&e.number, "sample", 3, "which sample to draw; each number gives other mutants and seeds")
 	flag.IntVar(&e.size, "size", 200, "how many mutants to draw")
 	flag.IntVar(&e.seeds, "seeds", 4000, "how many seeds to choose from")
 	flag.IntVar(&e.workers, "workers", runtime.NumCPU(), "processes that run at once")
-	flag.BoolVar(&e.tests, "tests", true, "run the short tests of each survivor's package")
+	flag.BoolVar(&e.tests, "tests", true, "run the short tests of each survivor's package, and of its main users")
 	flag.StringVar(&e.strategy, "strategy", strategies[0], "how to search: "+strings.Join(strategies, ", "))
 	if flag.Parse(); !slices.Contains(strategies, e.strategy) {
 		return fmt.Errorf("-strategy is one of %s", strings.Join(strategies, ", "))
 	} else if min(e.number, e.size, e.seeds, e.workers) < 1 {
 		return errors.New("the flags' numbers are at least 1; see -help")
 	}
-	all, err := generate(mutatedPackages)
+	packages := corePackages
+	if e.strategy == "nodes" {
+		packages, e.cpuMax = nodesPackages, nodesCPUMax
+	}
+	all, err := generate(packages)
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/devtools/mutate/mutant"
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
+	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 
 // subject has each form of mutated code, and prints what depends on it.
@@ -69,7 +70,7 @@ func TestEachMutantChangesOnlyItsOwnPlace(t *testing.T) {
 
 func TestASampleOutlastsOtherChanges(t *testing.T) {
 	t.Chdir("../../..")
-	all, err := generate(mutatedPackages)
+	all, err := generate(corePackages)
 	require.NoError(t, err)
 	sample := draw(all, 1, 200)
 	require.Len(t, sample, 200)
@@ -104,4 +105,30 @@ func TestAJournalResumesAfterACutLine(t *testing.T) {
 func TestShareHasWilsonsInterval(t *testing.T) {
 	require.Equal(t, "100 = 50% (43 to 57)", share(100, 200))
 	require.Equal(t, "0 = 0% (0 to 16)", share(0, 20))
+}
+
+func TestAssertionsAreNotMutated(t *testing.T) {
+	all, err := mutationsOf("x.go", `package x
+		func f() {
+			invariant.Assert(a < b && c, "it holds")
+			defer n.assertIdle(a < b)
+			n.trackView(1)
+			if invariant.Enabled() && c { sum += a }
+			if a > b { panic("bug") }
+			switch { case c: n.assertClosed() }
+			if d { n.assertOpen(); n.tracker.add() }
+		}`)
+	require.NoError(t, err)
+	require.Len(t, all, 2)
+	require.Equal(t, "d => false", all[0].Change)
+	require.Equal(t, "drop n.tracker.add()", all[1].Change)
+}
+
+func TestRunsOfCompleteNodesBecomeReports(t *testing.T) {
+	require.Equal(t, fleet.Report{TraceHash: 255, Probes: map[string]int{"mutant 7": 1}},
+		parseNodesRun([]byte(`{"hash":"ff","unchecked":["too few reads"]}`), "mutant 7\n"))
+	require.Equal(t, &fleet.Failure{Kind: "leak", Message: "node 1: a watch"},
+		parseNodesRun([]byte(`{"hash":"ff","failures":["leak: node 1: a watch"]}`), "").Failure)
+	require.Equal(t, &fleet.Failure{Kind: fleet.Panic, Message: "bug"}, parseNodesRun(nil, "panic: bug\n\n").Failure)
+	require.Equal(t, fleet.Crash, parseNodesRun(nil, "").Failure.Kind)
 }

@@ -91,7 +91,11 @@ func printReport(out io.Writer, results []result, harmless map[string]bool, popu
 	}
 	row("mutants", "count", "the search", "only unit tests", "nothing")
 	names := []string{"all", "harmful"}
-	for _, part := range append(mutatedPackages, kindOperand, kindBoundary, kindCall, kindAssignment) {
+	var packages []string
+	for _, r := range results {
+		packages = append(packages, path.Dir(r.File))
+	}
+	for _, part := range append(slices.Compact(packages), kindOperand, kindBoundary, kindCall, kindAssignment) {
 		names = append(names, "  "+part)
 	}
 	for _, name := range names {

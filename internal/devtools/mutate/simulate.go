@@ -7,10 +7,12 @@ import (
 	"os/exec"
 	"slices"
 	"strconv"
+	"strings"
 	"syscall"
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/devtools/mutate/mutant"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -25,12 +27,11 @@ const (
 	runTimeMax = 5 * time.Minute
 	// seedsPerSample separates the seeds of the samples from each other and from those of tests.
 	seedsPerSample = 1_000_000_000_000
-	// probePrefix begins the names of the probes by which a worker reports decisive mutants.
-	probePrefix = "mutant "
 )
 
 // serveRuns is the main function of a worker, which is this program built with the mutants.
 func serveRuns() error {
+	invariant.Configure(hasAssertions())
 	if os.Getenv(mutant.Variable) != strconv.Itoa(mutant.Record) {
 		seconds := uint64(workerCPUMax.Seconds())
 		if err := syscall.Setrlimit(syscall.RLIMIT_CPU, &syscall.Rlimit{Cur: seconds, Max: seconds}); err != nil {
@@ -44,11 +45,13 @@ func serveRuns() error {
 			r.Probes = map[string]int{}
 		}
 		for _, number := range append(mutant.Decisive(), everywhere...) {
-			r.Probes[probePrefix+strconv.Itoa(number)] = 1
+			r.Probes[mutant.Prefix+strconv.Itoa(number)] = 1
 		}
 		return r, err
 	})
 }
+
+func hasAssertions() bool { return os.Getenv(invariant.Variable) != "false" }
 
 // withMutant returns a command that runs a binary with the mutant of that number, on one CPU.
 func withMutant(c *exec.Cmd, number int) *exec.Cmd {
@@ -56,7 +59,19 @@ func withMutant(c *exec.Cmd, number int) *exec.Cmd {
 	return c
 }
 
-func (e *experiment) newPool(workers, number int) *fleet.Pool {
+// seedRunner runs seeds in either simulator.
+type seedRunner interface {
+	RunSeed(context.Context, fleet.Task) (fleet.Report, error)
+	Close()
+}
+
+func (e *experiment) newPool(workers, number int) seedRunner {
+	if e.strategy == "nodes" {
+		if number == mutant.Record {
+			number = mutant.Print
+		}
+		return nodesRunner{e, number}
+	}
 	return fleet.NewPool(workers, func() *exec.Cmd {
 		c := withMutant(exec.Command(e.worker), number)
 		c.Env = append(c.Env, fleet.WorkerVariable+"=1")
@@ -96,11 +111,11 @@ func (e *experiment) runAllHealthy(ctx context.Context) ([]healthyRun, error) {
 	return runs, nil
 }
 
-func (e *experiment) runHealthy(ctx context.Context, pool *fleet.Pool, task fleet.Task) (healthyRun, error) {
+func (e *experiment) runHealthy(ctx context.Context, pool seedRunner, task fleet.Task) (healthyRun, error) {
 	r, err := pool.RunSeed(ctx, task)
 	h := healthyRun{Task: task, CPU: r.CPU, TraceHash: r.TraceHash, Failure: r.Failure}
 	for i := range e.sample {
-		if r.Probes[probePrefix+strconv.Itoa(i+1)] > 0 {
+		if r.Probes[mutant.Prefix+strconv.Itoa(i+1)] > 0 {
 			h.Decisive = append(h.Decisive, i+1)
 		}
 	}
@@ -113,8 +128,9 @@ type search struct {
 	Ran      int `json:"ran"`      // those that were repeated with it
 	Changed  int `json:"changed"`  // those that then passed with another trace
 	// Check names the failed check of Seed, if the mutant was found.
-	Check string `json:"check,omitempty"`
-	Seed  uint64 `json:"seed,omitempty"`
+	Check   string `json:"check,omitempty"`
+	Message string `json:"message,omitempty"` // its beginning
+	Seed    uint64 `json:"seed,omitempty"`
 	// Seconds is the CPU time in which a search finds the mutant that also runs all other seeds.
 	Seconds float64 `json:"seconds,omitempty"`
 }
@@ -129,7 +145,7 @@ func (e *experiment) searchFor(ctx context.Context, number int, runs []healthyRu
 		if plain += h.CPU; h.Failure != nil || !slices.Contains(h.Decisive, number) {
 			continue
 		}
-		if s.Decisive++; s.Check != "" || spent >= mutantCPUMax {
+		if s.Decisive++; s.Check != "" || spent >= e.cpuMax {
 			continue
 		}
 		r, err := pool.RunSeed(ctx, h.Task)
@@ -148,6 +164,10 @@ func (e *experiment) searchFor(ctx context.Context, number int, runs []healthyRu
 		switch {
 		case r.Failure != nil:
 			s.Check, s.Seed, s.Seconds = r.Failure.Kind, h.Task.Seed, plain.Round(time.Millisecond).Seconds()
+			s.Message = fmt.Sprintf("%.160s", r.Failure.Message)
+			if strings.Contains(r.Failure.Message, invariant.Prefix) {
+				s.Check = "assertion"
+			}
 		case r.TraceHash != h.TraceHash:
 			s.Changed++
 		}

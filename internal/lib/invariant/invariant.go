@@ -11,8 +11,8 @@
 // what is true. Its arguments are evaluated in production too, so one that loops, allocates or can
 // panic belongs under `if invariant.Enabled()`.
 //
-// Functions that only serve assertions are in files named invariants*.go. `make sim-mutants`
-// mutates neither those nor their calls.
+// Functions that only serve assertions are in files named invariants*.go. Other files call them as
+// assertX, or trackX for bookkeeping. `make sim-mutants` mutates neither those files nor the calls.
 package invariant
 
 import (

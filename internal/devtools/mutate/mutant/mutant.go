@@ -7,9 +7,7 @@ package mutant
 
 import (
 	"cmp"
-	"maps"
 	"os"
-	"slices"
 	"strconv"
 )
 
@@ -17,19 +15,49 @@ import (
 // node would take for a setting.
 const Variable = "ACTIVE_MUTANT"
 
-// Record is the value of Variable with which no mutant is active, and Decisive has results.
-const Record = -1
+// OverlayVariable names the overlay with the instrumented files for `make sim-nodes`.
+const OverlayVariable = "MUTANT_OVERLAY"
+
+// With these values of Variable no mutant is active, and the decisive ones are recorded.
+const (
+	Record = -1 // for Decisive
+	Print  = -2 // also on stderr, for a program that does not call Decisive
+)
+
+// Prefix precedes the number of a decisive mutant in a worker's report.
+const Prefix = "mutant "
 
 var (
 	active, _ = strconv.Atoi(os.Getenv(Variable))
-	decisive  = map[int]bool{}
+	// decisive is no map, which would use the random numbers of the patched runtime.
+	decisive []bool
 )
 
 // Decisive returns the mutants that would have changed a decision or a value since the last call.
 // It may name a mutant that would have changed nothing, but omits none.
-func Decisive() []int {
-	defer clear(decisive)
-	return slices.Sorted(maps.Keys(decisive))
+func Decisive() (numbers []int) {
+	for number, is := range decisive {
+		if is {
+			numbers = append(numbers, number)
+		}
+	}
+	clear(decisive)
+	return numbers
+}
+
+// isUnrecorded reports whether the process records, and has not yet recorded this mutant.
+func isUnrecorded(number int) bool {
+	return active < 0 && (number >= len(decisive) || !decisive[number])
+}
+
+func record(number int) {
+	for len(decisive) <= number {
+		decisive = append(decisive, false)
+	}
+	decisive[number] = true
+	if active == Print {
+		print(Prefix, number, "\n") // takes no lock at which another goroutine could run
+	}
 }
 
 // Operand returns the value of an operand of a condition, or replacement if the mutant is active.
@@ -39,8 +67,8 @@ func Operand[T ~bool](number int, value T, replacement bool, matters func() bool
 	case bool(value) == replacement:
 	case active == number:
 		return T(replacement)
-	case active == Record && !decisive[number] && holdsOrPanics(matters):
-		decisive[number] = true
+	case isUnrecorded(number) && holdsOrPanics(matters):
+		record(number)
 	}
 	return value
 }
@@ -64,7 +92,7 @@ func Statement(number int, targets func() any, execute func()) {
 	if active == number {
 		return
 	}
-	if active != Record || decisive[number] {
+	if !isUnrecorded(number) {
 		execute()
 		return
 	}
@@ -72,7 +100,7 @@ func Statement(number int, targets func() any, execute func()) {
 	unknown := targets == nil || holdsOrPanics(func() bool { before = targets(); return false })
 	execute()
 	if unknown || holdsOrPanics(func() bool { return targets() != before }) {
-		decisive[number] = true
+		record(number)
 	}
 }
 
