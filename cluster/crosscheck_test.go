@@ -233,3 +233,26 @@ func TestADivergedNodeStopsOnlyForItsReplacement(t *testing.T) {
 	require.Equal(t, Done, s.replies[1000].Outcome)
 	require.ErrorAs(t, s.nodes[1].node.failed, new(Contradiction))
 }
+
+// A peer of an earlier release would act on Raft's messages.
+func TestADivergedPeerGetsOnlyReports(t *testing.T) {
+	s := newFork(t, realTicks)
+	s.electWith(3, 2)
+	s.write(3, 30, "other", 2, 3)
+	s.greet(1, 3)
+	s.advanceTicks(20, 2, 3)
+	require.Empty(t, s.pick(3, 1, raftpb.MsgHeartbeat))
+	require.True(t, slices.ContainsFunc(s.pick(3, 1, MsgHealth), isReport))
+}
+
+// A follower may not know yet that the replacement was canceled.
+func TestOnlyTheLeaderStopsADivergedNode(t *testing.T) {
+	s := newFork(t, realTicks)
+	s.electWith(3, 2)
+	s.write(3, 30, "other", 2, 3)
+	s.greet(1, 2)
+	s.nodes[2].node.members.apply(&MemberChange{Kind: Replace, Member: Member{ID: 1}})
+	s.advanceTicks(20, 1, 2)
+	s.requireDiverged(1, 2)
+	require.NoError(t, s.nodes[1].node.failed)
+}

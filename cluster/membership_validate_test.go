@@ -98,3 +98,14 @@ func TestASnapshotOfTooManyRemovedMembers(t *testing.T) {
 	s.settleAll()
 	require.Equal(t, Done, s.replies[2].Outcome)
 }
+
+func TestNoLearnerIsAddedIfASnapshotCouldNotHoldIt(t *testing.T) {
+	s := newScenario(t, 1, nil)
+	s.campaign(1)
+	m := &s.nodes[1].node.members
+	for id := range uint64(14_500) {
+		m.Removed = append(m.Removed, 1<<61+id)
+	}
+	s.step(1, Event{Kind: EventChangeMember, ID: 1, Change: &MemberChange{Kind: AddLearner, Member: testMembers(2)[0]}})
+	require.Equal(t, ReasonMembership, s.replies[1].Reason)
+}

@@ -51,3 +51,14 @@ func TestASecondBatchWaitsUntilItIsAsLargeAsTheFirst(t *testing.T) {
 	require.Len(t, e.Appends, 1, "a smaller batch waits only while the other is in flight")
 	require.Len(t, propose(1), 1, "single writes do not wait for each other")
 }
+
+// The node would otherwise answer a later write with that command's result.
+func TestANodeStopsAtACommandOfItsEpochThatItDidNotPropose(t *testing.T) {
+	s := newScenario(t, 1, nil)
+	s.campaign(1)
+	s.write(1, 1, "v", 1)
+	s.nodes[1].disk.epoch--
+	s.start(1)
+	s.advanceTicks(electionTicks, 1)
+	require.ErrorContains(t, s.nodes[1].node.failed, "answers command")
+}

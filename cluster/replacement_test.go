@@ -298,3 +298,25 @@ func TestRepeatedDamageBacksOff(t *testing.T) {
 	s.run(backoffResetElections)
 	require.LessOrEqual(t, replace(3, false), usual, "after a successor that has run for long")
 }
+
+func TestAMemberThatHasRespondedSinceTheLastTickIsNotReplaced(t *testing.T) {
+	s := newReplacementScenario(t, 3, ReplacementVersion)
+	s.nodes[3].crashed = true
+	s.run(silenceElections)
+	s.nodes[3].crashed = false
+	s.advanceTicks(1, 1, 2, 3)
+	require.Equal(t, ReasonBehind, s.request(Replace, 3).Reason)
+}
+
+func TestAReplacementWaitsForAPendingChange(t *testing.T) {
+	s := newReplacementScenario(t, 3, ReplacementVersion)
+	s.nodes[3].crashed = true
+	s.run(silenceElections + 3)
+	s.step(1, Event{Kind: EventChangeMember, ID: 1, Change: &MemberChange{Kind: AddLearner, Member: testMembers(4)[0]}})
+	s.persistFirst(1, len(s.nodes[1].appends))
+	entries := len(s.nodes[1].disk.entries)
+	s.apply(3, 9, true)
+	s.step(1, Event{Kind: EventApplicant, Applicant: new(s.applicants[3])})
+	s.advanceTicks(1, 1)
+	require.Len(t, s.nodes[1].disk.entries, entries)
+}

@@ -177,3 +177,16 @@ func TestStarvedPeersDoNotMakeALinkSlow(t *testing.T) {
 		require.Zero(t, cause, "its own ticks are %d ms late", late)
 	}
 }
+
+func TestStarvedPeersDoNotHideASlowDisk(t *testing.T) {
+	cause, _ := decide(viewOf(3, func(id uint64, cause SlowCause) pattern {
+		switch {
+		case cause == SlowCPU && id == 1:
+			return constant(30)
+		case cause == SlowCPU, cause == SlowDisk && id == 1:
+			return constant(80)
+		}
+		return nil
+	}))
+	require.Equal(t, SlowDisk, cause)
+}

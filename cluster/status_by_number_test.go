@@ -68,6 +68,13 @@ func TestStatusByNumberShowsAPredecessorThatLeads(t *testing.T) {
 	require.Equal(t, s.Membership.Members[:3], s.ByNumber().Membership.Members)
 }
 
+func TestStatusByNumberShowsAPredecessorToItself(t *testing.T) {
+	members, _ := Founding(testMembers(1, 2, 3))
+	s := Status{ID: 1, Role: Role{Leader: 2}, Membership: members}
+	s.Membership.apply(&MemberChange{addSuccessor, Member{ID: SuccessorID(1, Instance{9}), Instance: Instance{9}}})
+	require.Equal(t, s.Membership.Members[:3], s.ByNumber().Membership.Members)
+}
+
 func TestAReplyUsesNumbers(t *testing.T) {
 	behind := []uint64{1, 3, SuccessorID(1, Instance{9})}
 	r := Reply{Leader: SuccessorID(2, Instance{9}), Behind: behind}

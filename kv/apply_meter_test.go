@@ -214,6 +214,7 @@ func TestSessionsReserveRoomForResults(t *testing.T) {
 	const oneWindow = 1024 * outcomeBytes
 	require.True(t, m.ReserveResult(write(1, 1024, 1), oneWindow))
 	require.True(t, m.ReserveResult(write(1, 1000, 1), oneWindow), "it has the room already")
+	require.True(t, m.ReserveResult(write(1, 1000, 1), oneWindow-1), "also if the budget is exceeded")
 	require.False(t, m.ReserveResult(write(2, 1024, 1), oneWindow), "although none is applied yet")
 	require.True(t, m.ReserveResult(write(2, 1024, 1000), oneWindow), "a few always fit")
 	require.False(t, m.ReserveResult(write(4, 1024, 1), math.MaxInt64), "not open yet")

@@ -59,3 +59,17 @@ func TestNoPreviewIfALeaseEndsInTheSameEntry(t *testing.T) {
 	}
 	require.Zero(t, m.Stats().Keys)
 }
+
+// The state of the last transaction is still there when a later command pauses.
+func TestNoPreviewOfARevocation(t *testing.T) {
+	m := newLeaseMachine(t, DefaultLimits())
+	applyTimed(t, m, 0, grant(1, 10_000), leased("a", 1), leased("b", 1), put("k/1", "v"))
+	apply(t, m, transaction(opDelete("k/", "k0")))
+	revoke := AppendTimedBatch(nil, BatchID{}, 0, []*Command{{Kind: RevokeLease, Lease: 1}})
+	require.NoError(t, m.Begin(m.Applied()+1, revoke, nil))
+	for done := false; !done; {
+		done, _, _ = m.Continue(1)
+		require.Equal(t, m.Applied(), m.AppliedForGets())
+	}
+	require.Zero(t, m.Stats().Keys)
+}

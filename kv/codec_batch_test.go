@@ -406,6 +406,7 @@ func TestMalformedBatches(t *testing.T) {
 	many := bytes.Repeat([]byte{18, 0}, TxnOperationsLimit+1)
 	for name, data := range map[string][]byte{
 		"no version":                  {16, 1},
+		"command without a version":   {42, 2, 8, 1},
 		"version 0":                   {8, 0},
 		"field number 0":              {8, 1, 0},
 		"wire type 7":                 {8, 1, 7<<3 | 7},

@@ -287,6 +287,16 @@ func TestStats(t *testing.T) {
 	require.Equal(t, want, m.Stats())
 }
 
+func TestOverlayKeysExcludesWhatTheSnapshotHasRead(t *testing.T) {
+	m := newMachine(t, Options{})
+	applyAll(t, m, put("a", "1"))
+	s := m.Freeze(Meta{Index: m.Applied()})
+	applyAll(t, m, put("a", "2"))
+	chunksOf(s)
+	applyAll(t, m, open(1)) // publishes the figures
+	require.Zero(t, m.Stats().OverlayKeys)
+}
+
 func TestRebuild(t *testing.T) {
 	o := Options{Shards: 2, RebuildOperationsMin: 10, RebuildDeletesMin: 10}
 	m, undisturbed := newMachine(t, o), newMachine(t, o)

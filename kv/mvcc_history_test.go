@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"strconv"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -240,4 +241,16 @@ func TestStateHasherFollowsTheHistory(t *testing.T) {
 			}
 		}
 	}
+}
+
+// The writer can commit and trim a write after a reader has loaded the revision. The test keeps the
+// reader in that state, by trimming first.
+func TestAGetRetriesIfThePreviousVersionIsTrimmed(t *testing.T) {
+	s := newStore(Options{})
+	_, written := s.put([]byte("k"), []byte("v"), 1)
+	s.history.blocks.Load().list[0][written.number()].replaced.Store(nil)
+	time.AfterFunc(10*time.Millisecond, func() { s.revision.Store(1) })
+	got, revision := s.get([]byte("k"))
+	require.Same(t, written, got)
+	require.EqualValues(t, 1, revision)
 }

@@ -8,6 +8,7 @@ import (
 	"hash/crc32"
 	"math/rand/v2"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -377,6 +378,7 @@ func impossibleFields() map[string]impossibleField {
 		"result of the future":    {1, second + sessionHeadSize + 16, u64(99)},
 		"status expired":          {1, second + sessionHeadSize + 48, []byte{byte(SessionExpired)}},
 		"existed 2":               {1, second + sessionHeadSize + 49, []byte{2}},
+		"unknown flags":           {1, second + sessionHeadSize + 49, []byte{8}},
 		"empty key":               {2, items, u32(0)},
 		"long key":                {2, items, u32(KeyBytesLimit + 1)},
 		"huge key":                {2, items, u32(1<<32 - 1)},
@@ -418,9 +420,40 @@ func TestRestorerRefusesImpossibleFields(t *testing.T) {
 		require.NotEqual(t, c.bytes, changed[c.chunk][c.at:c.at+len(c.bytes)], name)
 		copy(changed[c.chunk][c.at:], c.bytes)
 		reseal(changed[c.chunk], c.chunk)
+		if c.chunk < len(chunks)-1 {
+			fixChecksums(changed) // otherwise the trailer's checksum refuses any change
+		}
 		refused := requireRefused(t, changed, name)
 		require.GreaterOrEqual(t, refused.Chunk, uint64(c.chunk), name)
 		require.NotContains(t, refused.Reason, "checksum is wrong", name)
+	}
+}
+
+func TestRestorerRefusesALongKeyThatFitsInItsChunk(t *testing.T) {
+	m := newMachine(t, Options{Shards: 1})
+	applyAll(t, m, put("a", strings.Repeat("v", KeyBytesLimit)))
+	chunks := snapshotOf(m, "")
+	binary.LittleEndian.PutUint32(chunks[1][frameBytes:], KeyBytesLimit+1)
+	binary.LittleEndian.PutUint32(chunks[1][frameBytes+4:], 0)
+	fixChecksums(chunks)
+	require.Contains(t, requireRefused(t, chunks, "long key").Reason, "out of bounds")
+}
+
+// The restorer checks a value's length in its first chunk, so the test needs no other.
+func TestRestorerAcceptsTheLongestValueInTheHistory(t *testing.T) {
+	m, _ := newVersion2Machine(t, Options{}, DefaultLimits())
+	apply(t, m, put("a", strings.Repeat("v", ChunkBytes)))
+	chunks := snapshotOf(m, "")
+	first := slices.IndexFunc(chunks, func(chunk []byte) bool { return len(chunk) > ChunkBytes })
+	for length, valid := range map[uint32]bool{ValueBytesLimit: true, ValueBytesLimit + 1: false} {
+		r, err := NewRestorer(Options{})
+		require.NoError(t, err)
+		for _, chunk := range chunks[:first] {
+			require.NoError(t, r.Add(chunk))
+		}
+		binary.LittleEndian.PutUint32(chunks[first][frameBytes+4:], length)
+		err = r.Add(reseal(chunks[first], first))
+		require.Equal(t, valid, err == nil, "%d bytes: %v", length, err)
 	}
 }
 

@@ -324,6 +324,14 @@ func TestReadsOfATransactionAreBounded(t *testing.T) {
 	require.Zero(t, m.Stats().Keys)
 }
 
+func TestATransactionMayUseItsEntireReadBudget(t *testing.T) {
+	m, _ := newVersion2Machine(t, Options{}, DefaultLimits())
+	apply(t, m, &Command{Kind: Put, Key: []byte("k"), Value: make([]byte, TxnReadBytesMax/4-1-ItemOverheadBytes)})
+	quarter := opRange("k", "l")
+	apply(t, m, transaction(quarter, quarter, quarter, quarter, opRange("x", "y")))
+	require.False(t, m.TxnResponses()[0].ReadsUnavailable)
+}
+
 func TestOnlyTheNodeThatProposedEvaluatesReads(t *testing.T) {
 	m, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 	apply(t, m, transaction(opRange("a", "")))

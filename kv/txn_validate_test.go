@@ -228,3 +228,12 @@ func TestLimitsValidate(t *testing.T) {
 		require.Equal(t, fmt.Sprint("Limits.", field), invalid.Field)
 	}
 }
+
+// A put that is not counted would bypass the storage quota.
+func TestCostCountsThePutsOfTheDeepestTransaction(t *testing.T) {
+	op := opPut("k")
+	for range TxnDepthMax - 1 {
+		op = opTxn([]Op{op}, nil)
+	}
+	require.Equal(t, 1, transaction(op).Cost().Puts)
+}

@@ -52,3 +52,17 @@ func TestAReplacedStateDoesNotProveThatALeaseIsMissing(t *testing.T) {
 		&pb.PutRequest{Key: []byte("k"), Lease: 1, IgnoreValue: true})
 	require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader)
 }
+
+func TestTheEmptyStoreIsReportedAsCompactedInBothBranches(t *testing.T) {
+	store := newStoreNode(t)
+	store.apply(kv.Command{Kind: kv.Put, Key: []byte("k")})
+	store.apply(kv.Command{Kind: kv.Compact, Revision: 1})
+	s := kvService{service: &service{node: refusingNode{storeNode: store}}}
+	first := &pb.RangeRequest{Key: []byte("k"), Revision: 1}
+	read := []*pb.RequestOp{{Request: &pb.RequestOp_RequestRange{RequestRange: first}}}
+	absent := []*pb.Compare{{Key: []byte("k"), TargetUnion: &pb.Compare_Version{}}}
+	for _, q := range []*pb.TxnRequest{{Success: read}, {Compare: absent, Failure: read}} {
+		_, err := s.Txn(t.Context(), q)
+		require.ErrorIs(t, Error(err), rpctypes.ErrGRPCCompacted)
+	}
+}

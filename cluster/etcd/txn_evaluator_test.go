@@ -134,6 +134,16 @@ func TestAnEvaluationReservesMemoryOnce(t *testing.T) {
 	}
 }
 
+func TestAnEvaluationMayReadExactlyItsLimitOfKeys(t *testing.T) {
+	for keys, want := range map[int]error{4: nil, 5: errTxnReadsTooMuch} {
+		e := manyKeys(t, keys)
+		e.knobs.EtcdUnreservedKeys, e.knobs.EtcdTxnKeys = 1, 4
+		all := kv.Op{Kind: kv.OpRange, Range: &kv.Range{Key: []byte("k"), End: []byte("l")}}
+		_, err := e.evaluateTxn(&kv.Txn{Then: []kv.Op{all}}, nil)
+		require.Equal(t, want, err, "%d keys", keys)
+	}
+}
+
 // manyKeys returns the evaluation of a store with keys from k000000 on.
 func manyKeys(t testing.TB, keys int) txnEvaluator {
 	n := &reservingNode{storeNode: newStoreNode(t)}

@@ -209,3 +209,18 @@ func TestWatchStream(t *testing.T) {
 		t.Run(name, func(t *testing.T) { synctest.Test(t, func(t *testing.T) { story(newScriptedWatches(t)) }) })
 	}
 }
+
+// brokenStream fails to send, although its context has not ended.
+type brokenStream struct{ pb.Watch_WatchServer }
+
+func (brokenStream) SendMsg(any) error { return io.ErrClosedPipe }
+
+// The watch would otherwise continue without that revision's events.
+func TestAStreamEndsIfADeferredRevisionCannotBeSent(t *testing.T) {
+	store := newStoreNode(t)
+	store.apply(kv.Command{Kind: kv.Put, Key: []byte("k")})
+	w := &watchStream{service: &service{node: store}, stream: brokenStream{}}
+	w.ctx, w.fail = context.WithCancelCause(t.Context())
+	require.NoError(t, w.sendDeferred(&watcher{request: &pb.WatchCreateRequest{Key: []byte("k")}, splitRevision: 1}))
+	require.ErrorIs(t, context.Cause(w.ctx), io.ErrClosedPipe)
+}

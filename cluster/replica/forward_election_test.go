@@ -70,3 +70,32 @@ func TestANewLeaderDoesNotSpinOnAMembershipChange(t *testing.T) {
 		require.Equal(t, cluster.Done, change.reply.Outcome)
 	})
 }
+
+// The leader would take the remaining timeout of 0 for none.
+func TestAWriteIsNotForwardedAtItsDeadline(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		g := newLeaseGroup(t)
+		follower := g.members[g.members[0].replica.Role().Leader%3]
+		deadline := follower.now + replica.ForwardRetryNanos
+		g.submit(follower, replica.Request{Kind: replica.Write, Deadline: deadline})
+		follower.turn()
+		g.pass(0) // refused, so it waits for a retry
+		follower.turn()
+		follower.now = deadline
+		follower.inbox.Tick()
+		follower.turn()
+		require.Zero(t, len(g.forwards))
+		require.Equal(t, cluster.Refused, g.requests[0].reply.Outcome)
+	})
+}
+
+func TestAFullFollowerRefusesAsOverloaded(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		g := newLeaseGroup(t)
+		follower := g.members[g.members[0].replica.Role().Leader%3]
+		for range openMax + 1 {
+			g.submit(follower, replica.Request{Kind: replica.Write})
+		}
+		require.Equal(t, cluster.ReasonOverloaded, g.requests[openMax].reply.Reason)
+	})
+}

@@ -2,6 +2,7 @@ package storage
 
 import (
 	"math/rand"
+	"syscall"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -148,4 +149,22 @@ func TestCompactKeepsASegmentThatAStartFinds(t *testing.T) {
 	require.Equal(t, 1, crashes)
 	require.NoError(t, s.Compact(last))
 	require.Equal(t, 1, s.Stats().Segments, "it has its name now")
+}
+
+func TestASupersededSegmentMayBeTheOldestFile(t *testing.T) {
+	o := largeSegmentOptions()
+	o.SnapshotsKept = 1
+	fsys, _, _ := writeLog(t, o)
+	s, _ := start(t, fsys, o)
+	snapshotAt(t, s, 9, 1)
+	require.NoError(t, s.Compact(9))
+	require.Equal(t, 1, s.Stats().Segments)
+	empty := s.log.current.path
+	require.NoError(t, s.Close())
+
+	// This start links past the empty segment to the compacted one, and fails to remove the former.
+	failOps(fsys, vfs.OpRemove, empty)
+	require.ErrorIs(t, recoverError(t, fsys, o), syscall.EIO)
+	fsys.SetHook(nil)
+	require.NoError(t, recoverError(t, fsys, o))
 }

@@ -81,6 +81,13 @@ func TestLastFiveBytesLost(t *testing.T) {
 	}
 }
 
+func TestATornTailIncludesItsEntireFrameHeader(t *testing.T) {
+	fsys, name, off := writeLog(t, largeSegmentOptions())
+	edit(t, fsys, name, func(b []byte) []byte { return b[:off[8]+frameHeaderBytes] })
+	_, r := start(t, fsys, largeSegmentOptions())
+	require.EqualValues(t, frameHeaderBytes, r.TailCutBytes)
+}
+
 func TestDamageBelowTheDurableOffsetIsCorruption(t *testing.T) {
 	for at := 0; at < 9; at++ {
 		for _, shift := range []int64{0, 5, 8, 16, 30, 60} {

@@ -68,6 +68,15 @@ func TestGoldenBytes(t *testing.T) {
 	golden(t, "dump.txt", text.String())
 }
 
+func TestARecordThatEndsWithinAnEntryIsRefused(t *testing.T) {
+	r := record{entries: entryRun(1, 2, 1)}
+	b := appendRecord(nil, r, 0, 0, 0)
+	for length := range r.payloadBytes() {
+		_, reason := decodeRecord(frameParts(b[13]), b[frameHeaderBytes:][:length])
+		require.NotEmpty(t, reason, "%d bytes", length)
+	}
+}
+
 // FuzzRecord: what decodes encodes to the same bytes.
 func FuzzRecord(f *testing.F) {
 	for _, r := range []record{

@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"path"
 	"syscall"
 	"testing"
 
@@ -82,4 +83,37 @@ func TestOpenMakesTheIdentityDurable(t *testing.T) {
 	id, err := Inspect(fsys.Crash(func(int) int { return 0 }), testDir)
 	require.NoError(t, err)
 	require.Equal(t, s.Identity().Met, id.Met)
+}
+
+func TestAnUnformedIdentityNextToALaterLogIsDamage(t *testing.T) {
+	fsys := foundingDir(t)
+	require.NoError(t, CheckUnformed(fsys, testDir))
+	start(t, fsys, tinyOptions())
+	require.ErrorAs(t, CheckUnformed(fsys, testDir), new(*CorruptionError))
+}
+
+func TestAHugeIdentityIsRefusedWithoutReadingIt(t *testing.T) {
+	fsys := newDir(t)
+	require.NoError(t, fsys.WriteFile(path.Join(testDir, identityName), make([]byte, identityBytesMax+1)))
+	failOps(fsys, vfs.OpRead, identityName)
+	_, err := Inspect(fsys, testDir)
+	require.ErrorAs(t, err, new(*CorruptionError))
+}
+
+func TestKeepingAClusterOverridesAnEarlierMember(t *testing.T) {
+	s, _ := start(t, newDir(t), tinyOptions())
+	for _, want := range []Origin{{EarlierMember: 2, Stopped: true}, {Kept: true}} {
+		require.NoError(t, s.AddOrigin(want))
+		got, err := s.Origin()
+		require.NoError(t, err)
+		require.Equal(t, want, got)
+	}
+}
+
+// On some file systems, a sync of the directory does not make a new file durable.
+func TestAMarkerFileIsSynced(t *testing.T) {
+	fsys := newDir(t)
+	s, _ := start(t, fsys, tinyOptions())
+	failOps(fsys, vfs.OpSync, foundedPrefix+"4")
+	require.ErrorIs(t, s.SetFoundingVersion(4), syscall.EIO)
 }

@@ -145,3 +145,12 @@ func TestCheckRoom(t *testing.T) {
 	require.NoError(t, err)
 	require.NotContains(t, names, probeName(0))
 }
+
+func TestAFailedRemovalOfOldFilesIsReported(t *testing.T) {
+	fsys := vfs.NewMem()
+	o := newOldFiles(t, fsys, false)
+	leaveFree(t, fsys, testReserve/2)
+	failOps(fsys, vfs.OpRemove, endName)
+	_, _, err := o.SetAside()
+	require.ErrorIs(t, err, syscall.EIO)
+}

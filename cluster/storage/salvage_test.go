@@ -1,8 +1,12 @@
 package storage
 
 import (
+	"bytes"
 	"fmt"
+	"io"
 	"math/rand"
+	"path"
+	"syscall"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -100,4 +104,38 @@ func TestSalvageAgreesWithRecovery(t *testing.T) {
 		compared++
 	}
 	require.Greater(t, compared, 100)
+}
+
+// Two segments name different owners, so the end record decides. A failed read of it is no vote.
+func TestSalvageFindsTheOwnerDespiteAReadError(t *testing.T) {
+	fsys, _, _ := writeLog(t, largeSegmentOptions())
+	s, _ := start(t, fsys, largeSegmentOptions())
+	edit(t, fsys, s.segments[0].path, func(b []byte) []byte {
+		foreign := segmentHeader{owner: fileOwner{cluster: 1, node: 1}, seq: s.segments[0].seq}
+		head, _ := appendSegmentHead(nil, foreign, s.segments[0].checkpoint)
+		return head
+	})
+	snapshotAt(t, s, 9, 1)
+	require.NoError(t, fsys.Remove(path.Join(testDir, identityName)))
+	failed := false
+	fsys.SetHook(func(op vfs.Op) error {
+		if path.Base(op.Name) != endName || failed {
+			return nil
+		}
+		failed = true
+		return syscall.EIO
+	})
+	found, err := salvageDir(fsys)
+	require.NoError(t, err)
+	require.EqualValues(t, 9, found.Snapshot.Index)
+}
+
+func TestASalvagedBackupCanBeReadToItsEnd(t *testing.T) {
+	var backup bytes.Buffer
+	require.NoError(t, Salvaged{cluster: 1}.WriteBackup(&backup, cluster.SnapshotMark{Index: 2, Term: 1},
+		func(b []byte) ([]byte, bool) { return append(b, "state"...), true }))
+	fsys := vfs.NewMem()
+	require.NoError(t, fsys.WriteFile("/backup", backup.Bytes()))
+	_, err := readBackup(fsys, "/backup")
+	require.Equal(t, io.EOF, err)
 }

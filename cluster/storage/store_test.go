@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
+	"path"
 	"strings"
 	"syscall"
 	"testing"
@@ -220,4 +221,30 @@ func TestRecoveryMakesTheLastSegmentsNameDurable(t *testing.T) {
 			require.NotEmpty(t, r.Entries)
 		}
 	}
+}
+
+// failOps makes all operations of one kind fail with EIO, if their file's name has the suffix.
+func failOps(fsys *vfs.Mem, kind vfs.OpKind, suffix string) {
+	fsys.SetHook(func(op vfs.Op) error {
+		if op.Kind == kind && strings.HasSuffix(op.Name, suffix) {
+			return syscall.EIO
+		}
+		return nil
+	})
+}
+
+func TestAnUnreadableRecordOfPeersIsReportedWithItsCause(t *testing.T) {
+	fsys := newDir(t)
+	s, _ := start(t, fsys, tinyOptions())
+	require.NoError(t, fsys.WriteFile(path.Join(testDir, peersName), []byte("record")))
+	failOps(fsys, vfs.OpRead, peersName)
+	_, err := s.LoadRecord()
+	require.ErrorIs(t, err, syscall.EIO)
+}
+
+func TestLogBytesExcludesWhatAStartHasTruncated(t *testing.T) {
+	o := largeSegmentOptions()
+	fsys, _, offsets := writeLog(t, o)
+	s, _ := start(t, fsys, o)
+	require.Equal(t, offsets[9]+o.SegmentBytes, s.Stats().LogBytes)
 }

@@ -135,6 +135,10 @@ func TestAWatchOfOneKeyResumesBelowTheFloor(t *testing.T) {
 			w.apply(remove, put("k", 1))
 			w.compactAll()
 		}, true},
+		"from its creation": {Request{From: 5, Key: []byte("x"), Previous: true}, func(w *hubFixture) {
+			w.apply(put("x", 1), put("other", 3))
+			w.compactAll()
+		}, false},
 		"compacted by a client": {Request{From: 3}, func(w *hubFixture) {
 			w.apply(&kv.Command{Kind: kv.Compact, Revision: 4})
 		}, true},

@@ -214,3 +214,34 @@ func TestAnApplicantLooksAtItsDirectoryAlsoAfterTheAgreement(t *testing.T) {
 		require.ErrorIs(t, a.Observe(&changed, nil), ErrTryAgain)
 	}
 }
+
+func TestTheAdviceOfAnApplicantFollowsItsPeer(t *testing.T) {
+	current := newMember(t, nil, lostThird).Hello(3)
+	older, empty := current, current
+	older.PredatesReplacement = true
+	empty.TargetState, empty.Founding, empty.Formed = TargetNoMembership, 0, false
+	for want, h := range map[string]Hello{"it waits for the leader": current, "upgrade": older, "lost, too": empty} {
+		a := newApplicant(CauseAbsent, true)
+		a.config.Peers = []cluster.Member{{ID: 1}, {ID: 3}}
+		_ = a.Verify(h)
+		require.Contains(t, a.Waiting(), want)
+	}
+}
+
+func TestAnAutomaticApplicantWaitsForSilentPeers(t *testing.T) {
+	a := newApplicant(CauseDamaged, true)
+	for range 2 * silentRoundsMax {
+		require.NoError(t, a.EndRound())
+	}
+}
+
+// Earlier releases did not record when they founded a cluster.
+func TestAnEarlierClusterIsRecordedIfNeitherHasAFoundingTime(t *testing.T) {
+	founder := newMember(t, nil, third)
+	r := OtherInstance(1, 4)
+	r.greeting = &Hello{Node: 4, Target: 1, TargetState: TargetMember}
+	require.NoError(t, founder.id.OnRefusal(r, 0, true))
+	origin, err := founder.id.store.Origin()
+	require.NoError(t, err)
+	require.Equal(t, storage.Origin{EarlierMember: 4}, origin)
+}

@@ -157,3 +157,34 @@ func TestARefusedNodeHelpsNoOtherToFound(t *testing.T) {
 	a.requireFormed(t, false)
 	require.Contains(t, a.Missing(), "node 2 has lost its directory")
 }
+
+// newConfirmedNode returns a node that forms at its next Advance.
+func newConfirmedNode(t *testing.T) node {
+	a, b, c := newNode(t, 1), newNode(t, 2), newNode(t, 3)
+	c.meet(a, b)
+	a.meet(b, c)
+	return a
+}
+
+func TestANodeFormsOnlyIfItsDirectoryRecordsThat(t *testing.T) {
+	n := newConfirmedNode(t)
+	n.disk.SetHook(func(op vfs.Op) error {
+		if op.Kind == vfs.OpRename { // of the identity's file
+			return syscall.EIO
+		}
+		return nil
+	})
+	_, err := n.Advance(1e6)
+	require.ErrorIs(t, err, syscall.EIO)
+	require.False(t, n.Hello(2).Formed)
+}
+
+// Restoring a backup is the way to downgrade.
+func TestARestoredClusterKeepsItsVersion(t *testing.T) {
+	n := newConfirmedNode(t)
+	n.id.own.Restored = "backup"
+	n.requireFormed(t, true)
+	version, err := n.id.store.FoundingVersion()
+	require.NoError(t, err)
+	require.Zero(t, version)
+}

@@ -71,3 +71,10 @@ func FuzzHello(f *testing.F) {
 		require.Equal(t, h, again)
 	})
 }
+
+// A node has no record before it runs, such as during the founding.
+func TestAHelloNeedsNoRecord(t *testing.T) {
+	var h Hello
+	h.Attach(nil, 2)
+	require.Zero(t, h.Report)
+}
