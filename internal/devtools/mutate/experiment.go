@@ -28,7 +28,7 @@ type experiment struct {
 type result struct {
 	*mutation
 	search
-	Test        string `json:"test,omitempty"` // a unit test that fails; tests run only if no seed fails
+	Test        string `json:"test,omitempty"` // one that fails; tests run only if no seed does
 	TestPackage string `json:"test_package,omitempty"`
 }
 

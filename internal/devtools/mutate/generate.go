@@ -61,7 +61,7 @@ func generate(patterns []string) (all []*mutation, _ error) {
 			return nil, fmt.Errorf("%s has no Go files: run this in the root of the repository", pattern)
 		}
 		for _, file := range files {
-			isBuilt, _ := build.Default.MatchFile(filepath.Split(file)) // the build reports an error
+			isBuilt, _ := build.Default.MatchFile(filepath.Split(file)) // the build reports errors
 			if !isBuilt || unmutatedFile.MatchString(filepath.Base(file)) {
 				continue
 			}
