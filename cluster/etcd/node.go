@@ -97,7 +97,7 @@ type service struct {
 func Register(to grpc.ServiceRegistrar, n Node, name string, each func(*grpc.ServiceDesc) *grpc.ServiceDesc) {
 	h := fnv.New64a()
 	h.Write([]byte(name))
-	s := &service{node: n, clusterID: h.Sum64()}
+	s := &service{node: n, clusterID: h.Sum64(), knobs: knobs.OfProcess().Value()}
 	if simulated, ok := n.(simulatedNode); ok {
 		s.simulated, s.knobs = simulated, simulated.Knobs()
 	}

@@ -26,6 +26,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/boottime"
 	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -222,6 +223,7 @@ func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 	h.clock, h.clockErr = newClock(boottime.Nanos)
 	h.ctx, h.cancel = context.WithCancelCause(context.Background())
 	h.queue = newQueue(c.Server.PendingMax)
+	h.queue.inbox.Knobs = knobs.OfProcess().Value()
 	h.watches = newWatchDispatcher(c.Server.WatchersMax)
 	h.metrics = newMetrics(h)
 	h.refusals = &refusalLog{host: h, peers: map[uint64]*loglimit.Limiter{}}

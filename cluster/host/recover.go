@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
@@ -50,6 +51,7 @@ func storeOptions(c *Config) storage.Options {
 	o := storage.Options{
 		SegmentBytes: int64(c.Storage.SegmentBytes), DiskReserveBytes: int64(c.Storage.DiskReserve),
 		SnapshotsKept: c.Storage.SnapshotsKept, TailBytes: int64(c.Raft.TailBytes), Tasks: goroutineRunner{},
+		Knobs: knobs.OfProcess().Value(),
 	}
 	if o.TailBytes == 0 {
 		// During startup, the entries before the snapshot that are kept for slow followers are in

@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
@@ -40,7 +41,8 @@ type forwardQueue struct {
 }
 
 func newForwardQueue(answered func([]cluster.Reply)) *forwardQueue {
-	return &forwardQueue{answered: answered, signal: make(chan struct{}, 1), calls: peering.NewForwardQueue(nil)}
+	calls := peering.NewForwardQueue(knobs.OfProcess())
+	return &forwardQueue{answered: answered, signal: make(chan struct{}, 1), calls: calls}
 }
 
 // push queues the call and returns ReasonNone, or returns the reason to refuse it.

@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
@@ -52,7 +53,7 @@ func (a *Answers) take(spare []cluster.Reply) []cluster.Reply {
 // acceptForwards receives forwarded calls and passes them to the handler until the stream ends. A
 // second goroutine sends the replies.
 func (t *Transport) acceptForwards(from uint64, s stream) error {
-	a := &Answers{signal: make(chan struct{}, 1), queue: peering.NewAnswerQueue(nil)}
+	a := &Answers{signal: make(chan struct{}, 1), queue: peering.NewAnswerQueue(knobs.OfProcess())}
 	ended := make(chan struct{})
 	var sending sync.WaitGroup
 	sending.Go(func() { a.sendLoop(s, ended) })

@@ -112,6 +112,11 @@ type Set struct {
 	SnapshotSyncBytes Knob `yaml:"snapshot_sync_bytes,omitempty" range:"1024-8192"`
 }
 
+// OfProcess returns the knobs with which a real host and its servers start: nil, except in the
+// simulator of complete nodes, which replaces it before the first node starts. A field of the
+// host's configuration would make knobs public.
+var OfProcess = func() *Set { return nil }
+
 // Value returns a copy of the set. That of a nil set is production's.
 func (s *Set) Value() Set {
 	if s == nil {
