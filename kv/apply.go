@@ -3,6 +3,8 @@ package kv
 import (
 	"fmt"
 	"math"
+
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // applyState is the progress of the entry that is being applied.
@@ -90,6 +92,7 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 			r = m.apply(c, m.prefetcher.hashes[at])
 		}
 		if a.paused = r.Status == statusPaused; a.paused {
+			invariant.Assert(m.meter.exhausted(), "entry %d pauses only at its work limit", a.index)
 			m.beginPreview()
 			return false, BatchID{}, nil
 		}
@@ -109,6 +112,7 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 	storeIfChanged(&m.published.leasesDue, int64(bit(a.leasesDue)))
 	*a = applyState{commands: reuseCommands(a.commands)}
 	m.publish()
+	m.assertApplied()
 	return true, id, results
 }
 

@@ -89,5 +89,6 @@
 //	settings*  the replicated limits, log time and upgrades of the state version
 //	codec_*    the encoding of log entries
 //	snapshot*  the snapshot format, its writer and its restorer
+//	invariants*  the assertions, which are off in production
 //	replay, read_ahead*  loading a long log in bulk, and loading on several CPUs
 package kv

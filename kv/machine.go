@@ -44,6 +44,7 @@ type Machine struct {
 
 	published publishedStats
 	released  atomic.Bool
+	tracked   tracked
 }
 
 // publishedStats holds the counters that other goroutines read through Stats, DataBytes and similar

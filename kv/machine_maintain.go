@@ -1,5 +1,7 @@
 package kv
 
+import "github.com/lockstepdb/lockstep/internal/lib/invariant"
+
 // Frozen reports whether a snapshot is in progress. Writer only; other goroutines use Stats.
 func (m *Machine) Frozen() bool { return m.snapshot != nil }
 
@@ -38,6 +40,7 @@ const catchUpKeysMax = 1024
 // as much work as the writer did since the last call. Otherwise a writer that is never idle would
 // replace versions faster than they are freed.
 func (m *Machine) Maintain(steps int) (more bool) {
+	readersEnded := m.tracked.readersEnded.Load()
 	steps = max(steps, 1)
 	since := &m.maintenance
 	catchUp := min((m.meter.used-since.work)/KeyWork, uint64(m.knobs.CatchUpKeys.Or(catchUpKeysMax)))
@@ -53,6 +56,9 @@ func (m *Machine) Maintain(steps int) (more bool) {
 		more = m.rebuildShard() || m.defragment(steps, written)
 	}
 	m.publish()
+	if invariant.Enabled() {
+		m.assertMaintained(more, readersEnded)
+	}
 	return more
 }
 

@@ -171,7 +171,7 @@ func (o *oracle) checkAgainst(t require.TestingT, m *Machine) {
 	all, err := m.Range(&Range{Key: []byte{0}, End: []byte{0}})
 	require.NoError(t, err)
 	require.Equal(t, slices.Sorted(maps.Keys(o.keys)), keysOf(all.Items))
-	checkStore(t, &m.store)
+	m.assertStore()
 	o.checkSessions(t, m)
 }
 

@@ -4,6 +4,8 @@ import (
 	"errors"
 
 	"github.com/cespare/xxhash/v2"
+
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // ErrReleased is the error of a ChangeReader whose Machine was emptied by Machine.Release, to make
@@ -83,6 +85,10 @@ func (m *Machine) CompactedByRequest() uint64 { return m.requestedFloor.Load() }
 // already. The writer never waits for a reader. Each call replaces the previous one, and after =
 // math.MaxUint64 retains nothing. Safe for concurrent use.
 func (m *Machine) RetainChanges(after, bytesMax uint64) {
+	if invariant.Enabled() {
+		m.trackReaderBegin()
+		defer m.trackReaderEnd()
+	}
 	m.watchBytesMax.Store(bytesMax)
 	m.watchRevision.Store(after)
 }

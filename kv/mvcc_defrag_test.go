@@ -49,6 +49,7 @@ func TestAStoreThatHasShrunkIsPacked(t *testing.T) {
 	all := &Range{Key: []byte{0}, End: []byte{0}}
 	before, err := m.Range(all)
 	require.NoError(t, err)
+	m.trackReaderBegin()
 	view, state := m.openView(0), map[string]uint64{}
 	for _, item := range before.Items {
 		state[string(item.Key)] = item.ModRevision
@@ -68,11 +69,12 @@ func TestAStoreThatHasShrunkIsPacked(t *testing.T) {
 	write(func(i int) bool { return i%4 == 0 && i%16 != 0 || i%100 == 1 }, Put)
 	checkView(t, &m.store, view, state)
 	m.closeView(view)
+	m.trackReaderEnd()
 	survivor := m.latest([]byte("key00016"))
 	maintainWhileIdle(m.Maintain)
 	require.NotSame(t, survivor, m.latest([]byte("key00016")), "it would keep a block of garbage")
 	require.Equal(t, keys/16, packed(), "what was overwritten may be so again")
-	checkStore(t, &m.store)
+	m.assertStore()
 	checkFullyTrimmed(t, &m.store)
 }
 
@@ -154,6 +156,6 @@ func TestDefragmentMovesKeysAndHistory(t *testing.T) {
 	applyTimed(t, m, 0, &Command{Kind: SetLimits, Limits: &limits})
 	write(0, Put, false)
 	maintainWhileIdle(m.Maintain)
-	checkStore(t, &m.store)
+	m.assertStore()
 	checkFullyTrimmed(t, &m.store)
 }

@@ -108,5 +108,5 @@ func TestDeferredTombstonesCannotBeObserved(t *testing.T) {
 	for deferring.Maintain(10) {
 	}
 	checkFullyTrimmed(t, &deferring.store)
-	checkStore(t, &deferring.store)
+	deferring.assertStore()
 }

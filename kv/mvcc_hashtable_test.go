@@ -37,19 +37,8 @@ func TestTableAgainstMap(t *testing.T) {
 			number, _ := table.find(cells, tags[int(name)%len(tags)], key)
 			require.Equal(t, want[string(key)], number)
 		}
-		checkTable(t, table)
+		table.assertInvariants()
 		table.index = table.resized(table.count)
-		checkTable(t, table)
+		table.assertInvariants()
 	})
-}
-
-func checkTable(t require.TestingT, table *hashTable) {
-	used := 0
-	for _, entry := range table.index {
-		if entry != 0 {
-			used++
-		}
-	}
-	require.Equal(t, table.count, used)
-	require.LessOrEqual(t, used*4, len(table.index)*3)
 }

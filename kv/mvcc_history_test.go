@@ -104,7 +104,7 @@ func (p *historyFixture) thaw(t *rapid.T) {
 	restored, _, err := restoreAll(p.m.Options(), p.chunks)
 	require.NoError(t, err)
 	require.Equal(t, p.hash, restored.StateHash())
-	checkStore(t, &restored.store)
+	restored.assertStore()
 	all := historyFixture{m: restored, states: p.states[:p.frozen+1]}
 	for revision := restored.Compacted(); revision <= p.frozen; revision++ {
 		if revision > 0 {
@@ -161,7 +161,7 @@ func TestHistoryAgainstStates(t *testing.T) {
 					r.Revision = rapid.Uint64Range(p.floor-min(p.floor, 2), p.revision()+1).Draw(t, "revision")
 					p.check(t, r)
 				}
-				checkStore(t, &p.m.store)
+				p.m.assertStore()
 			},
 		})
 	})
@@ -207,6 +207,7 @@ func TestHistoryLimits(t *testing.T) {
 func TestSlowRangesAreCompacted(t *testing.T) {
 	m := newMachine(t, Options{})
 	applyAll(t, m, put("k", "v"))
+	m.trackReaderBegin()
 	v := m.openView(0)
 	large := make([]byte, 1<<20)
 	for range 70 {
@@ -216,6 +217,7 @@ func TestSlowRangesAreCompacted(t *testing.T) {
 	require.Greater(t, m.lostRevision.Load(), v.revision)
 	require.Empty(t, scanView(&m.store, v, &Range{Key: []byte("k")}).Items)
 	m.closeView(v)
+	m.trackReaderEnd()
 	r, err := m.Range(&Range{Key: []byte("k")})
 	require.NoError(t, err)
 	require.EqualValues(t, 71, r.Revision)

@@ -16,24 +16,12 @@ import (
 	"pgregory.net/rapid"
 )
 
-// checkStore checks the invariants of a store that is not being written.
-func checkStore(t require.TestingT, s *store) {
-	cells := 0
-	for i := range s.shards {
-		checkTable(t, &s.shards[i].table)
-		cells += s.shards[i].table.count
-	}
-	inTree, living := checkNode(t, s, &s.btree.root, fences{})
-	require.Equal(t, cells, inTree, "table and index have the same cells")
-	require.EqualValues(t, s.keys, living)
-}
-
 // checkFullyTrimmed trims a store that has no history and no readers, and checks that no old
 // version is left.
 func checkFullyTrimmed(t require.TestingT, s *store) {
 	s.incompleteFloor.Store(s.compacted()) // the floor's own writes, too
 	for s.trimHistory(10) || s.clearFreedCells(10) {
-		checkStore(t, s)
+		s.assertStore()
 	}
 	require.Equal(t, s.history.end, s.history.begin)
 	require.Zero(t, s.retainedBytes)
@@ -59,44 +47,6 @@ func checkFullyTrimmed(t require.TestingT, s *store) {
 			}
 		}
 	}
-}
-
-func checkNode(t require.TestingT, s *store, c *child, f fences) (cells, living int) {
-	if l := c.leaf; l != nil {
-		var before []byte
-		for i := range int(l.n) {
-			v := s.cells.at(l.cellIDs[i]).Load()
-			key := v.key()
-			require.True(t, i == 0 || bytes.Compare(before, key) < 0)
-			require.True(t, string(key) >= f.lower && (!f.bounded || string(key) < f.upper))
-			require.Equal(t, abbreviate(key, l.prefixLen), l.abbrevs[i])
-			require.Equal(t, v.deleted(), l.tombstones>>i&1 == 1)
-			before = key
-		}
-		require.Zero(t, l.tombstones>>l.n)
-		require.LessOrEqual(t, int(l.prefixLen), f.commonPrefixLen())
-		require.Equal(t, l.liveKeys(), c.keys)
-		return int(l.n), l.liveKeys()
-	}
-	if c.branch == nil {
-		return 0, 0
-	}
-	for i := range c.branch.n {
-		inner := f
-		if i > 0 {
-			inner.lower = c.branch.separators[i]
-			require.LessOrEqual(t, int(c.branch.prefixLen), f.commonPrefixLen())
-			require.Equal(t, abbreviate([]byte(inner.lower), c.branch.prefixLen), c.branch.abbrevs[i])
-		}
-		if i+1 < c.branch.n {
-			inner.upper, inner.bounded = c.branch.separators[i+1], true
-		}
-		require.NotNil(t, c.branch.children[i])
-		more, alive := checkNode(t, s, &c.branch.children[i], inner)
-		cells, living = cells+more, living+alive
-	}
-	require.Equal(t, living, c.keys)
-	return cells, living
 }
 
 // put writes a key under a revision that is committed later. It returns the version that it
@@ -188,6 +138,7 @@ func TestRangeAgainstMap(t *testing.T) {
 		m, err := New(Options{Shards: 4, KeyBytesMax: 100})
 		require.NoError(t, err)
 		// while one reads, deleted keys stay in the index
+		m.trackReaderBegin()
 		state, reader := newOracle(Options{KeyBytesMax: 100}), m.openView(0)
 		for range rapid.IntRange(0, 12).Draw(t, "batches") {
 			var commands []*Command
@@ -220,6 +171,7 @@ func TestRangeAgainstMap(t *testing.T) {
 			requireSameRange(t, naiveRange(state.keys, &Range{Key: r.Key, End: r.End}, state.revision), all, r)
 		}
 		m.closeView(reader)
+		m.trackReaderEnd()
 		checkFullyTrimmed(t, &m.store)
 	})
 }
@@ -269,7 +221,7 @@ func TestOrderAtSize(t *testing.T) {
 					s.closeView(v.view)
 				}
 				if i%15_000 == 14_999 {
-					checkNode(t, s, &s.btree.root, fences{})
+					s.assertStore()
 				}
 			}
 			for _, v := range views {
@@ -282,7 +234,7 @@ func TestOrderAtSize(t *testing.T) {
 			for _, key := range slices.Sorted(maps.Keys(state)) {
 				write(false, key)
 			}
-			checkStore(t, s)
+			s.assertStore()
 			require.Less(t, len(s.cells.load())*cellsPerPage, 30_000, "cells are used again")
 		})
 	}

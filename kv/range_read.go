@@ -1,6 +1,10 @@
 package kv
 
-import "bytes"
+import (
+	"bytes"
+
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
+)
 
 // keySpan is the half-open interval of keys [from, end). A nil end means no upper bound.
 type keySpan struct{ from, end []byte }
@@ -41,6 +45,10 @@ const rangeTriesMax = 5
 // returns the errors of Range.Validate, a *CompactedError if the revision is below the compaction
 // floor, or a *FutureRevisionError if the revision does not exist yet. Safe for concurrent use.
 func (m *Machine) Range(r *Range) (RangeResult, error) {
+	if invariant.Enabled() {
+		m.trackReaderBegin()
+		defer m.trackReaderEnd()
+	}
 	bounds := m.Bounds()
 	if err := r.Validate(&bounds); err != nil {
 		return RangeResult{}, err

@@ -83,14 +83,14 @@ func TestReplayAndReadAheadReachTheStateOfApply(t *testing.T) {
 		o.Tasks = goroutines{}
 		got, _, err := restoreAll(o, chunks)
 		require.NoError(t, err)
-		checkStore(t, &got.store)
+		got.assertStore()
 		replayAll(got, log)
-		checkStore(t, &got.store)
+		got.assertStore()
 		require.Equal(t, want.StateHash(), got.StateHash())
 		require.Equal(t, snapshotOf(want, ""), snapshotOf(got, ""))
 		for got.Maintain(10) {
 		}
-		checkStore(t, &got.store)
+		got.assertStore()
 	})
 }
 
@@ -100,7 +100,7 @@ func TestReplayStopsWhenAskedAndBeforeADamagedEntry(t *testing.T) {
 	m := newMachine(t, Options{Tasks: goroutines{}})
 	m.Replay(func(index uint64) ([]byte, bool) { return good, true }, func(uint64) bool { return false })
 	require.EqualValues(t, 1, m.Applied())
-	checkStore(t, &m.store)
+	m.assertStore()
 	replayAll(m, log)
 	require.EqualValues(t, 3, m.Applied())
 	require.EqualValues(t, 4, m.Revision())
@@ -123,7 +123,7 @@ func TestMaintenanceAfterAReplayThatLeavesNoKey(t *testing.T) {
 		require.False(t, m.Maintain(10))
 	}
 	applyAll(t, m, put("a", "2"))
-	checkStore(t, &m.store)
+	m.assertStore()
 }
 
 // Without this test, drafts that are never found would only cost time.

@@ -389,5 +389,6 @@ func (r *Restorer) Finish() (*Machine, Meta, error) {
 	m.history.publish(r.header.revision)
 	m.sessions.lastID = r.header.lastSession
 	m.publish()
+	m.assertInvariants()
 	return m, r.meta, nil
 }

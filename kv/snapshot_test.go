@@ -553,7 +553,7 @@ func survivesForged(t *testing.T, good [][]byte, tries int) {
 			continue
 		}
 		accepted++
-		checkStore(t, &m.store)
+		m.assertStore()
 		again, _ := restore(t, snapshotOf(m, ""), Options{Shards: 1})
 		require.Equal(t, m.StateHash(), again.StateHash())
 	}

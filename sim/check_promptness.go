@@ -49,7 +49,6 @@ type promptnessChecker struct {
 	handedOver   int64 // when the last hand-over ended
 	diskReported int64 // when a node last learned whether its disk is low
 
-	open []openRequestChecker // by process number-1
 	slow slowNodeChecker
 
 	// allowed is the sum of all delays so far that extend the bounds. The last of them ends at
@@ -96,7 +95,6 @@ const (
 func (c *promptnessChecker) init(w *World) {
 	p, config := w.plan, &w.checks.bounds.config
 	c.w, c.arrivals = w, make([][]arrival, p.Nodes+p.Spares)
-	c.open = make([]openRequestChecker, len(c.arrivals))
 	c.slow.init(w)
 	c.hop = int64(p.Network.LatencyMax) + wakeNanos
 	c.round = 2*c.hop + 2*int64(p.Disk.SyncMax)
@@ -226,7 +224,7 @@ func (c *promptnessChecker) extension(since *promptnessMark) int64 {
 
 // noteTurn is called at the start of each turn of a process, whose input is in p.batch.
 func (c *promptnessChecker) noteTurn(p *process) {
-	c.open[p.number-1].checkTurn(p)
+	p.checkOpenRequests()
 	if !c.isCalm() && p.batch.Tick && p.role.State == cluster.Leader {
 		c.poll(p)
 	}
@@ -237,7 +235,6 @@ func (c *promptnessChecker) noteTurn(p *process) {
 
 // checkStep is called after each step of a process, before its effects are carried out.
 func (c *promptnessChecker) checkStep(p *process, events []cluster.Event, effects *replica.Effects) {
-	c.open[p.number-1].checkStep(p, events, effects)
 	c.slow.checkStep(p, events, effects)
 	c.noteDisturbances(p, events, &effects.Node)
 	if !c.calm {

@@ -4,6 +4,7 @@ import (
 	"sync/atomic"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -167,4 +168,7 @@ func (b *Budget) Take(n int64) { b.used.Add(n) }
 func (b *Budget) Used() int64 { return b.used.Load() }
 
 // Release gives n bytes back.
-func (b *Budget) Release(n int64) { b.used.Add(-n) }
+func (b *Budget) Release(n int64) {
+	used := b.used.Add(-n)
+	invariant.Assert(used >= 0, "%d released bytes were taken (%d)", n, used+n)
+}

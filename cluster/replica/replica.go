@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
@@ -82,6 +83,7 @@ func (r *Replica) Request(id uint64) *Request {
 // must be read after the batch's last request arrived. wall is the wall clock at the same moment.
 // The caller may reuse the batch once Next returns nil.
 func (r *Replica) Turn(now, wall int64, b *Batch) {
+	invariant.Equal(r.nextEvent, len(r.events), "the node has got all events of the previous turn")
 	r.now, r.wall = now, wall
 	r.effects.reset()
 	clear(r.events)
@@ -215,6 +217,10 @@ func (r *Replica) Step() *Effects {
 	for i := range e.Node.Replies {
 		r.onReply(&e.Node.Replies[i])
 	}
+	if invariant.Enabled() {
+		invariant.Assert(len(events) == 0 || events[0].Kind == cluster.EventTick, "a Step begins with the time")
+		r.assertInvariants()
+	}
 	return e
 }
 
@@ -265,6 +271,7 @@ func (r *Replica) finish(e *openRequest, reply cluster.Reply) {
 // leader or were still in the Inbox are refused. All others may still take effect, so their outcome
 // is unknown.
 func (r *Replica) Abandon(rest *Batch) []Response {
+	open := r.requests.used + len(rest.Requests)
 	r.effects.reset()
 	for i := range rest.Answers {
 		if e := r.requests.get(rest.Answers[i].ID); e != nil {
@@ -283,5 +290,6 @@ func (r *Replica) Abandon(rest *Batch) []Response {
 		r.finish(&openRequest{Request: rest.Requests[i]},
 			cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonStopping})
 	}
+	invariant.Equal(len(r.effects.Responses), open, "each abandoned request gets one response")
 	return r.effects.Responses
 }
