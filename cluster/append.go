@@ -231,6 +231,7 @@ func (n *Node) finishAppend(p *pendingAppend, later []pendingAppend) {
 // deliver routes messages: those addressed to this node go to raft, and the others to the driver.
 func (n *Node) deliver(messages []*raftpb.Message) {
 	for _, m := range messages {
+		n.assertMaySend(m)
 		if m.GetTo() == n.config.ID {
 			n.stepRaft(m)
 			continue

@@ -117,6 +117,7 @@ func (n *Node) assertNextIndex(e *raftpb.Entry) {
 // records the entry's term, counts the entry towards the next snapshot, replies to the proposals
 // that the entry decides, and applies e if it is a membership change.
 func (n *Node) finishEntry(e *raftpb.Entry) {
+	n.assertApplyBudget(e)
 	n.applies.term = e.GetTerm()
 	n.evidence.sampler.Add(e.GetIndex(), e.GetTerm(), e.GetData())
 	if n.role.State == Leader && e.GetTerm() == n.term {

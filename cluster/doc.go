@@ -81,4 +81,5 @@
 //	crosscheck, contradiction              directories that went back, and logs that have diverged
 //	memory_pressure, large_delete, probe   backpressure
 //	message*, codec, reason                peer messages and the reasons for refusals
+//	invariants*                            assertions, which are off in production
 package cluster

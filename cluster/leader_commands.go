@@ -82,6 +82,7 @@ func (n *Node) proposeOwnCommand(c *kv.Command) bool {
 
 // proposeEntry proposes one entry that no request waits for, and reports whether raft accepted it.
 func (n *Node) proposeEntry(data []byte) bool {
+	n.assertMayPropose(nil)
 	entries := []*raftpb.Entry{{Type: raftpb.EntryNormal.Enum(), Data: data}}
 	return n.raw.Step(&raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID), Entries: entries}) == nil
 }

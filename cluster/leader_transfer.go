@@ -80,6 +80,7 @@ func (n *Node) transferLeadership(id, wanted uint64, cause transferCause) {
 
 // beginTransfer makes raft transfer leadership to t.to.
 func (n *Node) beginTransfer(t leaderTransfer) {
+	n.assertMayTransfer(t)
 	n.leaderLease.disableForTerm(n.term)
 	t.active, t.deadline = true, n.clock.ticks+2*uint64(n.config.ElectionTicks)
 	n.transfer = t

@@ -325,6 +325,7 @@ func (n *Node) whyNoChange() Reason {
 // proposeChange proposes a membership change, and reports whether raft accepted it. The origin is
 // zero if no request waits for the change.
 func (n *Node) proposeChange(c *MemberChange, o changeOrigin) bool {
+	n.assertMayChange(c)
 	p := &n.proposals
 	context := appendUvarints(nil, o.node, o.epoch, o.sequence)
 	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(c.confChange(AppendMemberChange(context, c)))
@@ -437,6 +438,7 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 		published := n.members.clone()
 		n.effects.Members = &published
 		n.onRole(nil)
+		n.assertMembers(e.GetIndex())
 	}
 	n.settleChange(origin, valid)
 }

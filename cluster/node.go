@@ -67,6 +67,7 @@ type Node struct {
 	acks        ackTracker
 	failed      error // set once, and returned as Effects.Fatal
 	effects     Effects
+	before      stepStart
 }
 
 // New returns a node that continues from the state that its driver recovered. The first Steps apply
@@ -124,6 +125,7 @@ func (n *Node) Step(events ...Event) Effects {
 	if n.failed != nil {
 		return Effects{Fatal: n.failed}
 	}
+	n.trackStep()
 	n.effects.reset()
 	if n.applies.work = 0; n.proposals.deferLarge {
 		n.applies.endStep(&n.config)
@@ -147,6 +149,7 @@ func (n *Node) Step(events ...Event) Effects {
 		n.effects.Messages = n.effects.Messages[:0]
 	}
 	n.effects.Fatal = n.failed
+	n.assertStep(events)
 	return n.effects
 }
 
@@ -223,6 +226,7 @@ func (n *Node) processQueues() {
 		n.drainReady() // so that the entry counts as an append in flight
 	}
 	proposed := n.propose() || n.proposeLeaseExpiry()
+	n.assertProposed(proposed)
 	if n.startReads() || proposed {
 		n.drainReady()
 	}
@@ -230,7 +234,9 @@ func (n *Node) processQueues() {
 	n.releaseReads()
 	n.confirmReady()
 	n.startBackupOrSnapshot()
+	n.trackTrim()
 	n.trimLogCache()
+	n.assertTrimmed()
 	if !n.isInstalling() && n.maintain() || n.applies.hasWork() {
 		n.effects.More = true
 	}
@@ -300,6 +306,7 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 		n.acks.requestLogCheck(m)
 		n.reportMemory(m)
 	}
+	n.assertMaySend(m)
 	n.effects.Messages = append(n.effects.Messages, m)
 }
 
@@ -413,6 +420,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 		n.noteInstaller(m)
 		n.noteMemory(m)
 		n.onLogCheckRequest(m)
+		n.assertNoted(m)
 	case raftpb.MsgReadIndex:
 		take = n.canAnswerReadIndex()
 	case raftpb.MsgSnap:

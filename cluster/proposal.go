@@ -89,6 +89,7 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	p.queue = append(p.queue, q)
 	p.queuedBytes += q.memory()
 	p.growth += q.growth
+	n.assertAdmitted(&q)
 	if n.isLarge(&q) {
 		n.applies.endStep(&n.config)
 	}
@@ -300,6 +301,7 @@ func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 // node's clock: the entry adds the time that has passed up to then to log time, the replicated
 // clock by which leases expire.
 func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raftpb.Entry {
+	n.assertMayPropose(queue)
 	p := &n.proposals
 	commands := p.commands[:0]
 	first := p.next

@@ -53,6 +53,7 @@ func (n *Node) installSnapshot(p *pendingAppend) {
 		n.timeoutNow = nil // the leader will have given up its transfer before the machine is built
 	}
 	n.onRole(nil)
+	n.assertMembers(mark.Index)
 }
 
 // onSnapshotInstalled adopts the machine that Effects.Install asked for. It ignores the machine if

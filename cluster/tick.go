@@ -44,10 +44,12 @@ func (n *Node) onTick(now, wall int64) {
 	n.settleTransfer()
 	n.writeCommitIfIdle()
 	n.probeDiskDuringSnapshot()
+	n.assertDiskTested()
 	n.resignIfDiskHangs()
 	n.checkHealth()
 	n.sendReports()
 	n.proposeTimeIfDue()
 	n.advanceReplacements()
 	n.maintenance.onTick(n.machine.Applied())
+	n.assertTimers()
 }
