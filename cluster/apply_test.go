@@ -34,7 +34,7 @@ func TestALargeDeleteTakesSeveralSteps(t *testing.T) {
 	}
 
 	node.backOffSnapshots(0, 0)
-	node.config.ApplyBytesMax = 10*kv.KeyWork // deleting is cheaper
+	node.config.ApplyBytesMax = 10 * kv.KeyWork // deleting is cheaper
 	applied := node.machine.Applied()
 	e = propose(2, &kv.Command{
 		Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{{Kind: kv.OpDelete, Key: []byte{0}, End: []byte{0}}}},

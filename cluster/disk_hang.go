@@ -95,6 +95,7 @@ func (n *Node) resignIfDiskHangs() {
 		// disk responds. Reads wait for that too.
 		n.stepDown()
 	case !quorate:
+	case n.transfer.waiting: // a hand-over would replace it, and its request would get no reply
 	case to != 0 && len(n.triedTransferees) < hangTransfersMax:
 		n.triedTransferees = append(n.triedTransferees, to)
 		hung := SlowNode{ID: n.config.ID, Cause: SlowDisk, Nanos: int64(n.appendTicks()) * n.config.TickNanos}

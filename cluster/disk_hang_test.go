@@ -284,3 +284,39 @@ func TestADiskHangsDuringATransfer(t *testing.T) {
 	require.EqualValues(t, 2, s.leader(3))
 	require.Equal(t, Done, s.replies[s.write(2)].Outcome)
 }
+
+// A transfer waits for the only fit voter, while the other voters would let the leader resign.
+func TestResigningAnswersAWaitingTransfer(t *testing.T) {
+	s := newHangScenario(t, 5)
+	for _, id := range s.ids() {
+		s.nodes[id].node.config.IgnoreSlowNodes = false
+		s.step(id, Event{Kind: EventDiskReserve, Failed: id != 1 && id != 5})
+	}
+	s.advanceTicks(4 * electionTicks)
+	s.hangs[1] = true
+	s.write(1)
+	s.lost = func(m *raftpb.Message) bool { return m.GetFrom() == 5 && m.GetType() != MsgHealth }
+	s.advanceTicks(hangTicks - 1)
+	s.transferFrom1(100)
+	require.True(t, s.nodes[1].node.transfer.waiting)
+
+	s.advanceTicks(2 * electionTicks)
+	require.Contains(t, s.replies, uint64(100))
+	require.NotEqual(t, Leader, s.state(1))
+}
+
+// A membership change enters the log before the writes that are queued, with a later deadline.
+func TestAWriteExpiresOnTimeAfterALaterChange(t *testing.T) {
+	s := newHangScenario(t, 3)
+	s.lost = func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgApp }
+	s.write(1)
+	s.write(1)
+	s.advanceTicks(10)
+	queued := s.write(1)
+	s.advanceTicks(50)
+	s.step(1, Event{Kind: EventChangeMember, ID: 100, Change: &MemberChange{AddLearner, testMembers(4)[0]}})
+
+	s.advanceTicks(50)
+	require.NotContains(t, s.replies, uint64(100))
+	require.Equal(t, Unknown, s.replies[queued].Outcome)
+}

@@ -43,7 +43,7 @@ type proposedBatch struct {
 // proposalQueue holds write requests from their arrival to their reply.
 //
 // Invariants: pending[i] has the sequence number next-len(pending)+i; batches are ordered by
-// sequence number and by term; deadlines never decrease from one request to the next.
+// sequence number and by term; deadlines never decrease along queue.
 type proposalQueue struct {
 	queue       []queuedProposal
 	queuedBytes int // memory of the commands in queue
@@ -487,8 +487,8 @@ func (n *Node) dropQueued(reason Reason, drop func(*queuedProposal) bool) {
 	p.queue = kept
 }
 
-// expireProposals replies to the proposals whose deadline has passed. It relies on the queued and
-// the pending proposals each being sorted by deadline.
+// expireProposals replies to the proposals whose deadline has passed. The queued ones are sorted by
+// deadline. The pending ones are not, because a membership change overtakes the queue.
 func (n *Node) expireProposals() {
 	p := &n.proposals
 	if len(p.queue) > 0 && p.queue[0].deadline <= n.clock.ticks {
@@ -496,7 +496,7 @@ func (n *Node) expireProposals() {
 	}
 	for i := range p.pending {
 		if p.pending[i].deadline > n.clock.ticks {
-			break
+			continue
 		}
 		n.settle(i, Reply{Outcome: Unknown, Reason: ReasonExpired, Leader: n.role.Leader})
 	}
