@@ -132,7 +132,9 @@ func (r *run) conclude() {
 	res := r.result
 	switch res.Check.Verdict {
 	case verdict.Violation:
-		res.Failures = append(res.Failures, "the history is not linearizable: "+firstSentence(&res.Check))
+		first := firstContradiction(&res.Check)
+		text := describeTime(res.History, first.Operations) + first.Sentence
+		res.Failures = append(res.Failures, "the history is not linearizable: "+text)
 	case verdict.Undecided:
 		r.unchecked("the check of the history is undecided: %s", undecidedReason(&res.Check))
 	}
@@ -186,19 +188,39 @@ func (r *run) clientErrorSuffix() string {
 	return ": " + r.load.Trouble().Error()
 }
 
-func firstSentence(v *verdict.Result) string {
+func firstContradiction(v *verdict.Result) verdict.Contradiction {
 	for _, x := range v.Contradictions {
-		return x.Sentence
+		return x
 	}
 	for _, k := range v.Keys {
-		if k.Contradiction != nil && k.Key == history.SeveralKeys {
-			return k.Contradiction.Sentence
-		} else if k.Contradiction != nil {
+		if k.Contradiction == nil {
+			continue
+		}
+		x := *k.Contradiction
+		if k.Key != history.SeveralKeys {
 			prefix := "on key " + history.Text(k.Key) + ", " // most sentences already have it
-			return prefix + strings.TrimPrefix(k.Contradiction.Sentence, prefix)
+			x.Sentence = prefix + strings.TrimPrefix(x.Sentence, prefix)
+		}
+		return x
+	}
+	return verdict.Contradiction{Sentence: "see the report"}
+}
+
+// describeTime returns the time of the operations' last event, since the start of the run:
+// "at 1.234 s, ". The simulator of complete nodes reads it, to mark the moment in its log.
+func describeTime(h *history.History, operations []int32) string {
+	if len(operations) == 0 {
+		return ""
+	}
+	var last int64
+	for _, i := range operations {
+		o := &h.Operations[i]
+		last = max(last, o.Invoke)
+		if o.Return != history.Forever {
+			last = max(last, o.Return)
 		}
 	}
-	return "see the report"
+	return fmt.Sprintf("at %.3f s, ", time.Duration(last).Seconds())
 }
 
 func undecidedReason(v *verdict.Result) string {
@@ -206,7 +228,9 @@ func undecidedReason(v *verdict.Result) string {
 		return v.Reason
 	}
 	for _, k := range v.Keys {
-		if k.Verdict == verdict.Undecided {
+		if k.Verdict == verdict.Undecided && k.Key == history.SeveralKeys {
+			return k.Reason
+		} else if k.Verdict == verdict.Undecided {
 			return fmt.Sprintf("key %s: %s", k.Key, k.Reason)
 		}
 	}

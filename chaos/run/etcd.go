@@ -33,7 +33,7 @@ func (r *run) checkAsEtcd(persisted map[int]uint64) error {
 	checked := linearizability.Check(context.Background(), h, linearizability.Options{})
 	switch r.result.EtcdCheck = &checked; checked.Verdict {
 	case verdict.Violation:
-		r.fail("the history in etcd's format is not linearizable: %s", firstSentence(&checked))
+		r.fail("the history in etcd's format is not linearizable: %s", firstContradiction(&checked).Sentence)
 	case verdict.Undecided:
 		r.unchecked("the check of the history in etcd's format is undecided: %s", undecidedReason(&checked))
 	}

@@ -63,7 +63,7 @@ func TestAStoreWithStaleReadsIsCaught(t *testing.T) {
 	r, err := Run(t.Context(), o)
 	require.NoError(t, err)
 	require.Equal(t, Failed, r.Verdict(), "%v", r.Unchecked)
-	require.Contains(t, r.Failures[0], "not linearizable")
+	require.Regexp(t, `^the history is not linearizable: at \d+\.\d{3} s, `, r.Failures[0])
 }
 
 // A cluster that is already running is used and checked, and its processes are left alone. The

@@ -21,6 +21,10 @@ const (
 	operationTimeout = 3 * time.Second
 	// workersPerConnection is the number of workers that share one driver.Client.
 	workersPerConnection = 4
+	// In a load with bursts, burstGroups groups of connections take turns. The operations of a
+	// burst begin within burstLengthMax, and often much closer together.
+	burstGroups    = 4
+	burstLengthMax = 4 * time.Millisecond
 	// seenMax limits the number of keys whose revision a worker remembers for conditional writes.
 	seenMax = 256
 	// verifyWorkers is the concurrency of the final reads, and verifyTimeout bounds each attempt.
@@ -104,6 +108,7 @@ func StartContext(ctx context.Context, o Options) (*Load, error) {
 		l.startOpen()
 		return l, nil
 	}
+	bursty, _ := o.Driver.(interface{ SendsBursts() bool }) // the simulator's driver
 	for i := range o.Clients {
 		w := &worker{load: l, connection: l.connections[i%count],
 			generator: newGenerator(o.Seed, int32(i+1), len(o.Addresses), o.Hot, o.Spread, o.Driver.Claims())}
@@ -111,7 +116,11 @@ func StartContext(ctx context.Context, o Options) (*Load, error) {
 		_, transactor := w.connection.client.(driver.Transactor)
 		w.multiKey = transactor && o.Driver.Claims().Transactions
 		o.Recorder.Name(int32(i+1), fmt.Sprintf("%s-%d", w.connection.way, i+1))
-		l.working.Go(w.run)
+		if bursty != nil && bursty.SendsBursts() {
+			l.working.Go(func() { w.runBursts(i % count % burstGroups) })
+		} else {
+			l.working.Go(w.run)
+		}
 	}
 	return l, nil
 }
@@ -218,16 +227,40 @@ type worker struct {
 	*generator
 }
 
+// interval returns the time between two operations of the worker.
+func (w *worker) interval() time.Duration {
+	return time.Duration(float64(time.Second) * float64(w.load.o.Clients) / float64(w.load.o.Rate))
+}
+
+func (w *worker) invokeNext() {
+	o := w.next()
+	r := w.load.do(w.connection, w.connection.way, o, operationTimeout)
+	w.observe(&o, &r)
+}
+
+// runBursts is like run, but all workers of a group send together, so that different kinds of
+// request meet on each of its connections. A worker that is late waits for the next burst.
+func (w *worker) runBursts(group int) {
+	interval := w.interval()
+	offset := interval * time.Duration(group) / burstGroups
+	for {
+		untilBurst := interval - (w.load.o.Timeline.Now()+offset)%interval
+		jitter := burstLengthMax >> w.Below(32)
+		if !wait.For(w.load.ctx, untilBurst+jitter) {
+			return
+		}
+		w.invokeNext()
+	}
+}
+
 func (w *worker) run() {
-	interval := time.Duration(float64(time.Second) * float64(w.load.o.Clients) / float64(w.load.o.Rate))
+	interval := w.interval()
 	next := time.Now().Add(time.Duration(w.Below(int(interval) + 1)))
 	for {
 		if !wait.For(w.load.ctx, time.Until(next)) {
 			return
 		}
-		o := w.next()
-		r := w.load.do(w.connection, w.connection.way, o, operationTimeout)
-		w.observe(&o, &r)
+		w.invokeNext()
 		next = next.Add(interval)
 		if now := time.Now(); next.Before(now) {
 			next = now

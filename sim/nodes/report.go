@@ -24,7 +24,7 @@ const (
 
 	// These limit what the terminal shows of a failure. The report has all of it.
 	failuresMax   = 3
-	logLinesMax   = 6
+	logLinesMax   = 8
 	stackLinesMax = 14
 	columnsMax    = 160
 )
@@ -119,7 +119,7 @@ func (c *command) explainFailure(ctx context.Context, r *result) error {
 	return errFailed
 }
 
-// printRun prints the failures of a saved run, the end of its log, and where its files are.
+// printRun prints the failures of a saved run, the log before the first, and where its files are.
 func (c *command) printRun(r *result, replay string) {
 	for _, f := range r.Failures[:min(len(r.Failures), failuresMax)] {
 		indent := "  "
@@ -170,7 +170,9 @@ func lastRelevantLines(log string) []string {
 	if at := lastLine.FindStringIndex(log); at != nil {
 		log = log[:at[1]]
 	}
-	lines := slices.DeleteFunc(strings.Split(log, "\n"), routineLine.MatchString)
+	lines := slices.DeleteFunc(strings.Split(log, "\n"), func(line string) bool {
+		return routineLine.MatchString(line) && !strings.Contains(line, "leader elected")
+	})
 	return lines[max(0, len(lines)-logLinesMax):]
 }
 

@@ -181,6 +181,10 @@ func TestASeedDeterminesTheRun(t *testing.T) {
 	output, err := run("spin", "1")
 	assert.NoError(t, err)
 	assert.Contains(t, output, "the spinning has ended")
+	output, _ = run("steps", "1", "STEP_TIME=1us")
+	assert.Contains(t, output, "took 2ms fired true")
+	output, _ = run("livelockOnChannel", "1", "STEP_TIME=1us")
+	assert.Contains(t, output, "fatal error: livelock")
 	output, _ = run("livelockOnChannel", "1")
 	assert.Contains(t, output, "fatal error: livelock")
 	for _, scenario := range []string{"deadlock", "livelock", "input"} {

@@ -31,6 +31,7 @@ func (s *simulation) driver() driver.Driver {
 func (d simDriver) Ways() []string       { return workloads.Ways }
 func (d simDriver) Refusals() []int      { return []int{exitFailure} }
 func (d simDriver) ReplacesItself() bool { return d.sim.setup.config.AutoReplace }
+func (d simDriver) SendsBursts() bool    { return d.sim.setup.has("bursts") }
 
 func (d simDriver) Open(way string, _ []driver.Addresses) (driver.Client, error) {
 	return d.sim.clients.Open(way)

@@ -44,14 +44,13 @@ func (s *simulation) checkIdle() (failures []string) {
 	for slot := 1; slot < len(s.machines); slot++ {
 		left := s.leftovers(slot)
 		for pause := 100 * time.Millisecond; left != "" && time.Now().Before(end); pause *= 2 {
-			s.log.printf("node %d still has %s", slot, left)
 			time.Sleep(pause)
 			left = s.leftovers(slot)
 		}
 		if left != "" {
 			file := fmt.Sprintf("node-%d-goroutines.txt", slot)
-			failures = append(failures,
-				fmt.Sprintf("leak: a minute after the last client, node %d has %s; see %s", slot, left, file))
+			failures = append(failures, s.log.markFailure(time.Now(), "leak",
+				fmt.Sprintf("a minute after the last client, node %d has %s; see %s", slot, left, file)))
 			stacks := simrt.Stacks(s.machines[slot].process.Load().id)
 			_ = os.WriteFile(file, []byte(stacks), 0o644) // the verdict does not depend on it
 		}

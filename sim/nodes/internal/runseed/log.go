@@ -59,6 +59,27 @@ func (l *mergedLog) printf(format string, args ...any) {
 	_ = l.write(fmt.Appendf(nil, "=== "+format+"\n", args...), nil) // the verdict does not need it
 }
 
+// markFailure inserts a line at the moment of a violation, which a check may find only after the
+// run. It returns the failure's message.
+func (l *mergedLog) markFailure(at time.Time, check, text string) string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	seconds := at.Sub(l.began).Seconds()
+	all, _ := os.ReadFile(l.file.Name()) // the verdict does not need the mark
+	later := all
+	for line := range bytes.Lines(all) {
+		const rounding = 1e-6
+		var logged float64
+		if _, err := fmt.Sscan(string(line), &logged); err == nil && logged > seconds+rounding {
+			break
+		}
+		later = later[len(line):]
+	}
+	_, _ = l.file.Seek(-int64(len(later)), io.SeekEnd)
+	fmt.Fprintf(l.file, "%10.6f === FAILED %s: %s\n%s", seconds, check, text, later)
+	return fmt.Sprintf("%s: at %.3f s, %s", check, seconds, text)
+}
+
 // noteProgress logs the phases and the faults of chaos's runner.
 func (l *mergedLog) noteProgress(p run.Progress) {
 	if p.Phase != l.last.Phase || !slices.Equal(p.Active, l.last.Active) {
@@ -68,17 +89,20 @@ func (l *mergedLog) noteProgress(p run.Progress) {
 }
 
 // forNode returns the output of a node's process, which also goes to the file with that name.
-func (l *mergedLog) forNode(name string) (io.Writer, error) {
+func (l *mergedLog) forNode(slot int, name string) (io.Writer, error) {
 	own, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644)
-	return nodeLog{l, own}, err
+	return nodeLog{l, own, slot}, err
 }
 
 type nodeLog struct {
 	merged *mergedLog
 	own    *os.File
+	slot   int
 }
 
-func (l nodeLog) Write(line []byte) (int, error) { return len(line), l.merged.write(line, l.own) }
+func (l nodeLog) Write(line []byte) (int, error) {
+	return len(line), l.merged.write(fmt.Appendf(nil, "n%d  %s", l.slot, line), l.own)
+}
 
 // omitTime drops slog's time, since each line begins with the virtual time.
 func omitTime(_ []string, a slog.Attr) slog.Attr {

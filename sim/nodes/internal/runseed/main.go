@@ -2,8 +2,8 @@
 // simulated in this process. The command of `make sim-nodes` builds it with the patched runtime,
 // and starts it once for each seed, because libraries keep global state.
 //
-// setup.go draws the cluster, simulation.go gives it to chaos's runner, and idle.go checks what is
-// left when the clients have gone. The clients are in package workloads.
+// setup.go and conditions.go draw the cluster, simulation.go gives it to chaos's runner, and
+// idle.go checks what is left when the clients have gone. The clients are in package workloads.
 //
 // The key exchange of TLS is the classic one, which takes less CPU time.
 //
@@ -18,6 +18,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -28,6 +29,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/linearizability/report"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
@@ -71,6 +73,8 @@ func runSeed() error {
 		return err
 	}
 	s := drawSetup(p, strings.Split(*without, ","))
+	s.drawConditions(p.Seed)
+	knobs.OfProcess = s.knobsOfProcess
 	text, err := faults.Encode(p)
 	// The run uses relative paths, so that its logs do not depend on the directory.
 	if err := errors.Join(err, os.MkdirAll(*dir, 0o755), os.Chdir(*dir)); err != nil {
@@ -125,7 +129,7 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 	result, err = run.Run(context.Background(), run.Options{
 		Driver: sim.driver(), Links: sim, Plan: p, Dir: ".", Command: *replay,
 		Clients: s.clients, Rate: s.rate, Hot: hotKeys, Spread: spreadKeys,
-		Coordination: sim.clients.Has("coordination"), Reserve: diskReserve, Progress: sim.log.noteProgress,
+		Coordination: sim.clients.Has("coordination"), Reserve: diskReserve, Progress: sim.noteProgress,
 	})
 	out.Virtual, out.Operations = time.Since(began), sim.clients.Operations()
 	if result != nil {
@@ -134,6 +138,10 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 			out.Failures = append(out.Failures, "linearizability: porcupine "+result.Check.DescribePorcupine())
 		}
 		for _, failure := range result.Failures {
+			if m := timedViolation.FindStringSubmatch(failure); m != nil {
+				after, _ := time.ParseDuration(m[2] + "s")
+				failure = sim.log.markFailure(result.Began.Add(after), "linearizability", m[1]+m[3])
+			}
 			out.Failures = append(out.Failures, withCheckName(failure))
 		}
 		for _, kind := range result.Kinds() {
@@ -149,6 +157,9 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 	}
 	return result, sim.Hash() ^ sim.log.hash(), err
 }
+
+// timedViolation matches chaos's report of a history that is not linearizable.
+var timedViolation = regexp.MustCompile(`(?s)^([^:]* linearizable: )at (\d+\.\d+) s, (.*)`)
 
 // withCheckName puts the name of a check before those failures of chaos that have none.
 func withCheckName(failure string) string {

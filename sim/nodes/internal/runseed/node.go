@@ -57,7 +57,7 @@ func (s *simulation) configOf(p driver.Place) (host.Config, error) {
 func (s *simulation) StartNode(place driver.Place, logFile string) (virtual.Process, error) {
 	m := s.machines[place.Slot]
 	config, err := s.configOf(place)
-	output, logErr := s.log.forNode(logFile)
+	output, logErr := s.log.forNode(place.Slot, logFile)
 	level := new(slog.LevelVar)
 	if err := errors.Join(err, logErr, level.UnmarshalText([]byte(config.Log.Level))); err != nil {
 		return nil, err
@@ -80,6 +80,7 @@ func (s *simulation) StartNode(place driver.Place, logFile string) (virtual.Proc
 		simrt.Enter(p.id)
 		returned <- host.Serve(ctx, config, host.Dependencies{
 			Logger: logger, LogLevel: level, Registry: p.registry, FS: p.files, Version: "simulated",
+			Recorder: loopDelay{s, place.Slot},
 		}, p.started)
 	}()
 	go func() {

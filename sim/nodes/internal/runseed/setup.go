@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/workloads"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -33,6 +34,8 @@ type setup struct {
 	bufferBytes   int // of a socket
 	syncMax       time.Duration
 	scheduler     simrt.Options
+	knobs         knobs.Set
+	stallOneIn    int // of an event loop's steps; 0 if the loops are not slow
 }
 
 func pick[T any](r *rand.Rand, of ...T) T { return of[r.IntN(len(of))] }
@@ -115,7 +118,11 @@ func (s *setup) String() string {
 	for _, option := range []struct {
 		on   bool
 		name string
-	}{{s.tls, "TLS"}, {s.access, "access list"}, {s.config.Raft.LeaseReads, "lease reads"}, {s.tight, "small limits"}} {
+	}{
+		{s.tls, "TLS"}, {s.access, "access list"}, {s.config.Raft.LeaseReads, "lease reads"}, {s.tight, "small limits"},
+		{s.has("slow-steps"), fmt.Sprint("steps of ", s.scheduler.StepTime)},
+		{s.has("short-timeouts"), fmt.Sprint("request timeout ", time.Duration(s.config.Server.RequestTimeout))},
+	} {
 		if option.on {
 			words = append(words, option.name)
 		}

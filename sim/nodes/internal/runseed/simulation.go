@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
+	"sync/atomic"
 
 	"go.opentelemetry.io/otel"
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/network"
+	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/workloads"
@@ -23,8 +25,9 @@ type simulation struct {
 	security *workloads.Security
 	clients  *workloads.Clients
 	log      *mergedLog
-	machines []*machine // by slot, from 1
-	baseline []int      // the goroutines of each node before the first client
+	machines []*machine  // by slot, from 1
+	baseline []int       // the goroutines of each node before the first client
+	inFaults atomic.Bool // the plan has begun, and not ended
 }
 
 var _ interface {
@@ -48,9 +51,18 @@ func newSimulation(s *setup) (*simulation, error) {
 	}
 	sim.clients = workloads.New(workloads.Cluster{
 		Network: sim.Network, Nodes: places, Config: s.config, Security: security, Logf: log.printf,
+		MarkFailure: log.markFailure,
 	}, s.workloads)
 	log.printf("%v; workloads %v", s, s.workloads)
+	if s.has("knobs") {
+		log.printf("knobs, where 0 is production's value: %+v", s.knobs)
+	}
 	return sim, nil
+}
+
+func (s *simulation) noteProgress(p run.Progress) {
+	s.inFaults.Store(p.Phase == "faults")
+	s.log.noteProgress(p)
 }
 
 // placeOf returns the addresses of a node, with the credentials of chaos's clients.

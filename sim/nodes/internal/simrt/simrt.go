@@ -4,9 +4,9 @@
 // build, but its functions panic unless the build has that overlay and the tag "simnodes".
 //
 // One goroutine runs at a time. It runs until it blocks, yields or exits, or until the seed
-// interrupts it at a switch point: an operation on a channel or a mutex. Time advances only when
-// no goroutine can run, but one that spins through switch points is eventually put to sleep. Each
-// goroutine belongs to a [Process], which [Freeze] can stop.
+// interrupts it at a switch point: an operation on a channel or a mutex. Time advances when no
+// goroutine can run, and by [Options.StepTime]. One that spins through switch points is eventually
+// put to sleep. Each goroutine belongs to a [Process], which [Freeze] can stop.
 //
 // One binary with one seed repeats a run exactly, provided that the run
 //
@@ -33,6 +33,9 @@ type Options struct {
 	SleepOneIn uint64
 	// SleepMax is the longest such sleep. With 0, none sleeps.
 	SleepMax time.Duration
+	// StepTime is the virtual time from one switch point to the next, as if all processes shared
+	// one CPU. Timers then also fire while a goroutine holds a mutex. With 0, steps take no time.
+	StepTime time.Duration
 	// Trace prints every switch to standard error. If two runs of a seed differ, the cause is in
 	// the goroutine that ran just before the first line that differs.
 	Trace bool

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/cespare/xxhash/v2"
 
@@ -45,11 +46,12 @@ type changeLog struct {
 	known    map[change]bool   // from acknowledged puts, and from watchers
 	refused  map[change]string // the way of each refused put, without a revision
 	watchers []watched
-	newest   uint64 // the highest revision that a client has seen
+	newest   uint64               // the highest revision that a client has seen
+	reached  map[uint64]time.Time // when newest got each of its values
 }
 
 func newChangeLog() changeLog {
-	return changeLog{known: map[change]bool{}, refused: map[change]string{}}
+	return changeLog{known: map[change]bool{}, refused: map[change]string{}, reached: map[uint64]time.Time{}}
 }
 
 // recordWrite records the result r of an operation of chaos's workload.
@@ -60,7 +62,9 @@ func (l *changeLog) recordWrite(way string, o, r *history.Operation) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.newest = max(l.newest, r.Revision)
+	if r.Revision > l.newest {
+		l.newest, l.reached[r.Revision] = r.Revision, time.Now()
+	}
 	for _, s := range steps {
 		switch {
 		case s.Kind != history.Put || r.Outcome == history.Unknown:
@@ -88,21 +92,36 @@ func (l *changeLog) recordWatcher(w watched) {
 	}
 }
 
+// violation concerns one change. at is when a client first saw that revision, or a later one.
+type violation struct {
+	at   time.Time
+	text string
+}
+
 // verify returns the violations.
-func (l *changeLog) verify() (violations []string) {
+func (l *changeLog) verify() (violations []violation) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	report := func(c change, format string, args ...any) {
+		v := violation{time.Now(), fmt.Sprintf(format, args...)}
+		for revision, at := range l.reached {
+			if revision >= c.revision && at.Before(v.at) {
+				v.at = at
+			}
+		}
+		violations = append(violations, v)
+	}
 	known := slices.SortedFunc(maps.Keys(l.known), compareChanges)
 	applied := map[change]bool{}
 	for i, c := range known {
 		write := change{0, c.key, c.value}
 		switch way, refused := l.refused[write]; {
 		case i > 0 && known[i-1].revision == c.revision && known[i-1].key == c.key:
-			violations = append(violations, fmt.Sprintf("one client saw %v, and another %v", known[i-1], c))
+			report(c, "one client saw %v, and another %v", known[i-1], c)
 		case refused:
-			violations = append(violations, fmt.Sprintf("%v took effect, although %s reported that it had none", c, way))
+			report(c, "%v took effect, although %s reported that it had none", c, way)
 		case applied[write] && c.value != 0 && !strings.HasPrefix(c.key, "coordination/"):
-			violations = append(violations, fmt.Sprintf("%v repeats an earlier put", c))
+			report(c, "%v repeats an earlier put", c)
 		}
 		applied[write] = true
 	}
@@ -114,13 +133,13 @@ func (l *changeLog) verify() (violations []string) {
 			}
 			if len(got) == 0 || got[0] != c {
 				got = nil
-				violations = append(violations, fmt.Sprintf("a watcher of %q on %s missed %v", w.prefix, w.way, c))
+				report(c, "a watcher of %q on %s missed %v", w.prefix, w.way, c)
 				break
 			}
 			got = got[1:]
 		}
 		if len(got) > 0 {
-			violations = append(violations, fmt.Sprintf("a watcher of %q on %s got too much: %v", w.prefix, w.way, got[0]))
+			report(got[0], "a watcher of %q on %s got too much: %v", w.prefix, w.way, got[0])
 		}
 	}
 	return violations

@@ -29,7 +29,7 @@ func TestWatchersAreComparedWithWritesAndEachOther(t *testing.T) {
 			require.Empty(t, got)
 		} else {
 			require.Len(t, got, 1, want)
-			require.Contains(t, got[0], want)
+			require.Contains(t, got[0].text, want)
 		}
 	}
 }

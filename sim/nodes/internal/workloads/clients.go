@@ -45,7 +45,7 @@ type workload struct {
 	name    string
 	percent int // of the seeds that have it
 	// heavy means that it breaks what "coordination" assumes: small values, a complete history,
-	// and nodes with spare memory.
+	// and nodes that have spare memory and answer in time.
 	heavy bool
 	// run uses the cluster until ctx ends, and then makes its final checks. It is nil if the name
 	// only switches something on elsewhere.
@@ -75,6 +75,12 @@ var all = []workload{
 	{"logins", 50, true, (*Clients).runLogins},
 	{"revocation", 50, false, (*Clients).runRevocation},
 	{"certificates", 50, false, (*Clients).runCertificates},
+	// See runseed/conditions.go for these. They are workloads so that shrinking can drop them.
+	{"slow-steps", 40, false, nil},
+	{"slow-loops", 50, true, nil},
+	{"short-timeouts", 50, true, nil},
+	{"bursts", 50, false, nil},
+	{"knobs", 50, false, nil},
 }
 
 // Draw returns the names of random workloads for a cluster with or without TLS and an access list.
@@ -106,6 +112,8 @@ type Cluster struct {
 	Config   host.Config // what all nodes have in common
 	Security *Security
 	Logf     func(format string, args ...any)
+	// MarkFailure marks the moment of a violation in the log, and returns its message.
+	MarkFailure func(at time.Time, check, text string) string
 }
 
 // Clients runs the workloads.
@@ -184,8 +192,8 @@ func (c *Clients) Close() []string {
 	if c.Has("crowd") && rand.N(2) == 0 {
 		c.checkWaitersAreServed()
 	}
-	for _, text := range c.changes.verify() {
-		c.failf("changes", "%s", text)
+	for _, v := range c.changes.verify() {
+		c.failAt(v.at, "changes", v.text)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -203,11 +211,13 @@ func (c *Clients) locked(f func()) {
 
 // failf records a violation that the named check has found.
 func (c *Clients) failf(check, format string, args ...any) {
-	text := fmt.Sprintf("%s: %.600s", check, fmt.Sprintf(format, args...))
-	c.Logf("FAILED %s", text)
+	c.failAt(time.Now(), check, fmt.Sprintf(format, args...))
+}
+
+func (c *Clients) failAt(at time.Time, check, text string) {
 	c.locked(func() {
 		if len(c.failures) < failuresMax {
-			c.failures = append(c.failures, text)
+			c.failures = append(c.failures, c.MarkFailure(at, check, fmt.Sprintf("%.600s", text)))
 		}
 	})
 }

@@ -3,6 +3,7 @@ package workloads
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -10,7 +11,8 @@ import (
 )
 
 func TestEveryByteOfAStoredValueIsChecked(t *testing.T) {
-	c := New(Cluster{Config: host.Default(), Logf: t.Logf}, []string{"medium-values", "large-values"})
+	mark := func(_ time.Time, _, text string) string { return text }
+	c := New(Cluster{Config: host.Default(), MarkFailure: mark}, []string{"medium-values", "large-values"})
 	n, largest := &connection{c: c}, ""
 	for i := range 1000 {
 		value := fmt.Sprint("7-", i)

@@ -54,7 +54,7 @@ type simG struct {
 // SimOptions is documented as simrt.Options.
 type SimOptions struct {
 	Seed, SwitchOneIn, SleepOneIn uint64
-	SleepMax                      int64
+	SleepMax, StepTime            int64
 	Trace                         bool
 }
 
@@ -200,6 +200,7 @@ func simSwitchPoint() {
 		return
 	}
 	simStep(gp.bubble)
+	simAdvance(gp)
 	// The sleeps below let time pass, and so hide a busy loop from simStep.
 	if gp.sim.busy++; gp.sim.busy == simStepsMax {
 		simFatal("livelock: a goroutine of the simulation keeps running, and waits for nothing")
@@ -221,6 +222,26 @@ func simSwitchPoint() {
 		Gosched()
 	}
 	gp.sim.atPoint = false
+}
+
+// simAdvance lets a step of gp take virtual time, and runs the timers that become due. Unlike a
+// sleep, that is safe while gp holds a mutex that processes share.
+//
+//go:yeswritebarrierrec
+func simAdvance(gp *g) {
+	if sim.options.StepTime <= 0 {
+		return
+	}
+	bubble := gp.bubble
+	bubble.now += sim.options.StepTime
+	sim.stepsAt = bubble.now // A livelock advances time in this way too.
+	if next := bubble.timers.wakeTime(); next != 0 && next <= bubble.now {
+		systemstack(func() {
+			gp.m.curg = nil // As in synctestRun: timers must not inherit gp's race context.
+			bubble.timers.check(bubble.now, bubble)
+			gp.m.curg = gp
+		})
+	}
 }
 
 // simStep detects a livelock.

@@ -29,7 +29,7 @@ import (
 
 var scenarios = map[string]func(){
 	"mixed": mixed, "freeze": freeze, "deadlock": deadlock, "livelock": livelock, "input": input, "race": race,
-	"spin": spin, "livelockOnChannel": livelockOnChannel,
+	"spin": spin, "livelockOnChannel": livelockOnChannel, "steps": steps,
 }
 
 var (
@@ -43,6 +43,7 @@ func main() {
 	seed, err := strconv.ParseUint(os.Args[2], 10, 64)
 	must(err == nil, "the seed is a number")
 	options := simrt.Options{Seed: seed, SwitchOneIn: 3, SleepOneIn: 50, SleepMax: time.Millisecond}
+	options.StepTime, _ = time.ParseDuration(os.Getenv("STEP_TIME"))
 	result := simrt.Run(options, scenarios[os.Args[1]])
 	afterRun.Store(true)
 	shared.Lock()
@@ -219,6 +220,19 @@ func spin() {
 		inner.Lock()
 	}
 	fmt.Println("the spinning has ended")
+}
+
+// steps holds a mutex, so only the time of its own steps can make the timer fire.
+func steps() {
+	shared.Lock()
+	defer shared.Unlock()
+	var fired atomic.Bool
+	began := time.Now()
+	time.AfterFunc(time.Millisecond, func() { fired.Store(true) })
+	for range 2000 {
+		close(make(chan int))
+	}
+	fmt.Println("took", time.Since(began), "fired", fired.Load())
 }
 
 func livelockOnChannel() {
