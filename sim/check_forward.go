@@ -74,22 +74,3 @@ func isSameItems(a, b []kv.KeyValue) bool {
 			x.ModRevision == y.ModRevision && x.Version == y.Version && x.Lease == y.Lease
 	})
 }
-
-// checkCallsCounted verifies, when all queued calls have been sent, that the forward queue counts
-// no bytes against its limits, and exactly the calls that await a reply.
-func (c *forwardConn) checkCallsCounted(q *peering.ForwardQueue) {
-	if calls, bytes := q.Usage(); calls != len(c.requests) || bytes != 0 {
-		c.from.w.fail("bounds", "n%d has sent all that it forwards to n%d, and awaits %d replies, "+
-			"but counts %d requests and %d unsent bytes against its limits",
-			c.from.number, c.to.number, len(c.requests), calls, bytes)
-	}
-}
-
-// checkAnswersCounted verifies, when all queued replies have been sent, that the answer queue
-// counts exactly the calls that the leader's replica still holds.
-func (c *forwardConn) checkAnswersCounted() {
-	if counted := c.answers.Unanswered(); counted != c.held {
-		c.to.w.fail("bounds", "n%d holds %d requests that n%d has forwarded, but counts %d against its limit",
-			c.to.number, c.held, c.from.number, counted)
-	}
-}

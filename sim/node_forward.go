@@ -29,7 +29,6 @@ type forwardConn struct {
 	calls, replies pipe
 	answers        peering.AnswerQueue
 	packetBytes    int // the leader's limit for a packet of replies
-	held           int // the admitted calls that the leader has not answered
 	// sending and answering are set while the next write of either end is scheduled.
 	sending, answering bool
 	closed             bool                         // the forwarding process has closed its end
@@ -138,7 +137,6 @@ func onForwardSend(w *World, ev *event) {
 		for packet, n := calls.Take(nil); n > 0; packet, n = calls.Take(nil) {
 			w.at(c.calls.write(c.from, c.to, packet), onCallsArrival, 0, 0, c)
 		}
-		c.checkCallsCounted(calls)
 	}
 }
 
@@ -190,7 +188,6 @@ func onCallsArrival(w *World, ev *event) {
 		}
 	}
 	admitted := c.answers.Admit(calls)
-	c.held += len(admitted)
 	for i := range admitted {
 		c.to.acceptForwarded(c.requests[admitted[i].ID], &admitted[i])
 	}
@@ -218,7 +215,6 @@ func (p *process) acceptForwarded(h *forwardedRequest, call *peering.Call) {
 func (p *process) replyToForwarder(h *forwardedRequest, e cluster.Reply) {
 	e.ID = h.id
 	h.reply = e
-	h.conn.held--
 	h.conn.answers.Answer(e)
 	h.conn.wakeAnswerer()
 }
@@ -242,7 +238,6 @@ func onRepliesSend(w *World, ev *event) {
 		}
 		w.at(c.replies.write(c.to, c.from, packet), onRepliesArrival, 0, 0, c)
 	}
-	c.checkAnswersCounted()
 }
 
 // onRepliesArrival delivers a packet of replies to the process that forwarded their requests.

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -139,6 +140,7 @@ func (s kvService) evaluateReadOnly(
 	}
 	e := txnEvaluator{service: s.service, ctx: ctx, before: revision, after: revision}
 	response, err := e.evaluateTxn(t, q)
+	invariant.Assert(err != nil || e.operations == 0, "an evaluation leaves no operation (%d)", e.operations)
 	// The revision may have been compacted during the evaluation; if no history is kept, any write
 	// causes that. The transaction then goes through the log.
 	if reasonOf(err) == outcome.ReasonCompacted && s.node.Machine().Compacted() > revision {

@@ -70,6 +70,7 @@ func (x *queueIndexes) retain(name []byte) (release func()) {
 			x.drop(q)
 			delete(x.byName, string(name))
 		}
+		x.assertInvariants(q)
 	}
 }
 
@@ -108,6 +109,7 @@ func (x *queueIndexes) build(name []byte, queue kv.RangeResult) {
 	for _, k := range queue.Items {
 		x.add(q, k.Key[prefixBytes:], k.CreateRevision)
 	}
+	x.assertInvariants(q)
 }
 
 // update applies the changes since the index's revision. It returns false, and leaves the index
@@ -153,6 +155,7 @@ func (x *queueIndexes) find(m *kv.Machine, name, own []byte) (keys [][]byte, rev
 		x.drop(q)
 		return nil, 0, false
 	}
+	x.assertInvariants(q)
 	e := q.order.Front()
 	if own != nil {
 		e = q.entries[string(own[len(prefix):])]

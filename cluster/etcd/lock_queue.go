@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -232,6 +233,7 @@ func (s *service) readIndexed(name, own []byte) (queue kv.RangeResult, ok bool) 
 		if err != nil {
 			return queue, false
 		}
+		invariant.Assert(len(one.Items) == 1, "indexed key %q exists at revision %d", key, revision)
 		queue.Items = append(queue.Items, one.Items...)
 	}
 	queue.Revision = revision

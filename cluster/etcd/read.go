@@ -13,6 +13,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -259,6 +260,7 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 		if err != nil {
 			return err
 		}
+		invariant.Assert(!inParts || len(result.Items) <= keysMax, "%d keys fit into one part", len(result.Items))
 		if last.header == nil {
 			last.header, last.count, rest.Revision = s.readHeader(q, &result), result.Count, result.Revision
 		}

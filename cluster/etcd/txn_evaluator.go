@@ -217,6 +217,7 @@ func (e *txnEvaluator) readAt(r kv.Range, revision uint64) (kv.RangeResult, erro
 	}
 	result, err := e.node.Range(&r)
 	e.keysRead, e.keysHeld = e.keysRead+len(result.Items), e.keysHeld+len(result.Items)
+	e.assertReadAllowed(len(result.Items))
 	return result, err
 }
 

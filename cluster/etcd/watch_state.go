@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -154,6 +155,7 @@ func (s *Watches) endWatcher(r *pb.WatchResponse) {
 // holds them back.
 func (s *Watches) Take(id int64, b *watch.Batch) {
 	w := s.open[id]
+	invariant.Equal(len(w.changes), 0, "a watcher has sent its events before it takes a batch")
 	w.changes, w.revision = b.Changes, b.Revision
 	if filtersAllEvents(w.request) {
 		if w.changes = nil; len(b.Changes) > 0 && !w.awaited {
@@ -229,6 +231,7 @@ func (s *Watches) sendSplitRevision(w *watcher) bool {
 		s.driver.WithMemory(w.splitBytes, func() {
 			var changes []*kv.Change
 			if changes, err = changesAt(s.driver.Machine(), WatchRequest(w.request), w.splitRevision); err == nil {
+				assertEventsFit(changes, eventOverheadBytes, w.splitBytes)
 				s.sendEvents(w, changes, w.splitRevision)
 			}
 		})
@@ -249,6 +252,7 @@ func (s *Watches) sendEvents(w *watcher, changes []*kv.Change, revision uint64) 
 		n := len(changes)
 		if w.request.Fragment {
 			n = fragmentLength(changes, s.fragmentBytes.Or(fragmentBytesMax))
+			assertEventsFit(changes[:n], 0, s.fragmentBytes.Or(fragmentBytesMax))
 		}
 		s.driver.Send(&pb.WatchResponse{
 			Header: s.driver.Header(revision), WatchId: w.id, Events: w.events(changes[:n]), Fragment: n < len(changes),

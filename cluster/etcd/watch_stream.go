@@ -96,6 +96,7 @@ func (w *watchStream) withWatches(do func()) {
 		close(w.progressSent)
 		w.progressSent = nil
 	}
+	w.assertInvariants()
 }
 
 // create starts a watch, or sends the reason why it is refused.

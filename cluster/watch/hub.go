@@ -172,6 +172,7 @@ func (h *Hub) Subscribe(id uint64, r Request) error {
 		h.markBehind(w, w.from)
 	}
 	h.enqueue(w)
+	h.assertIndex()
 	return nil
 }
 
@@ -193,6 +194,7 @@ func (h *Hub) Cancel(id uint64) {
 	if last == 0 {
 		h.retainAfter(math.MaxUint64)
 	}
+	h.assertIndex()
 }
 
 // Ready records that a watcher can take another batch. It returns true if a batch may be available
@@ -282,6 +284,7 @@ func (h *Hub) Step() (sends []Send, more bool) {
 	if h.steps++; h.steps*h.knobs.HubRetainWatchers.Or(retainWatchers) >= len(h.list) {
 		h.updateRetention()
 	}
+	h.assertStep()
 	return h.sends, more || len(h.queue) > 0 && !h.machine.Released()
 }
 

@@ -3,6 +3,7 @@ package watch
 import (
 	"errors"
 
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -139,6 +140,7 @@ func (w *watcher) add(r *kv.ChangeReader, c *kv.Change, bytesMax int) (full bool
 
 // takeBatch returns the pending batch, and starts an empty one.
 func (w *watcher) takeBatch() *Batch {
+	invariant.Assert(w.ready && w.started && !w.canceled, "watcher %d can take a batch", w.id)
 	b := &Batch{Revision: w.from - 1, Changes: w.batch.changes, More: w.sent > 0}
 	w.batch = pendingBatch{}
 	w.ready, w.quiet = false, false

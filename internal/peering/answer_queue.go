@@ -2,6 +2,7 @@ package peering
 
 import (
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
@@ -13,6 +14,7 @@ type AnswerQueue struct {
 	// may exceed callsMax.
 	unanswered int
 	replies    []cluster.Reply
+	owed       int // the calls without a reply; only for assertions
 }
 
 // NewAnswerQueue returns the queue of a new connection. k is nil in production.
@@ -28,14 +30,19 @@ func NewAnswerQueue(k *knobs.Set) AnswerQueue {
 func (q *AnswerQueue) Admit(calls []Call) []Call {
 	n := max(0, min(len(calls), q.callsMax-q.unanswered))
 	q.unanswered += len(calls)
+	q.trackCalls(len(calls))
 	for i := n; i < len(calls); i++ {
 		q.Answer(cluster.Reply{ID: calls[i].ID, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded})
 	}
+	invariant.Assert(q.owed <= q.callsMax, "%d admitted calls are at most %d", q.owed, q.callsMax)
 	return calls[:n]
 }
 
 // Answer queues the reply to one call. Reply.ID must be the Call.ID.
-func (q *AnswerQueue) Answer(r cluster.Reply) { q.replies = append(q.replies, r) }
+func (q *AnswerQueue) Answer(r cluster.Reply) {
+	q.replies = append(q.replies, r)
+	q.trackCalls(-1)
+}
 
 // Take removes and returns the queued replies. It reuses the array of spare, a slice that the
 // caller has finished with, as the new queue.
@@ -54,6 +61,3 @@ func (q *AnswerQueue) Pack(dst []byte, replies []cluster.Reply) (packet []byte, 
 	}
 	return dst, replies
 }
-
-// Unanswered returns the number of calls that count against the queue's limit.
-func (q *AnswerQueue) Unanswered() int { return q.unanswered }

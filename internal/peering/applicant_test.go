@@ -44,6 +44,8 @@ func shakeHands(t *testing.T, from, to Endpoint, target uint64) (greeting, answe
 // newMember returns node 1 of a cluster in which the given members follow nodes 1 and 2.
 func newMember(t *testing.T, removed []uint64, others ...cluster.Member) node {
 	n := newNode(t, 1)
+	n.meet(newNode(t, 2), newNode(t, 3))
+	require.NoError(t, n.id.store.Form(n.id.foundingMembership()))
 	n.id.formed = true
 	n.id.SetMembership(cluster.Membership{Removed: removed, Members: append([]cluster.Member{
 		{ID: 1, Instance: cluster.Instance{1}}, {ID: 2, Instance: cluster.Instance{2}},
@@ -169,7 +171,8 @@ func TestTheAdviceIfADirectoryIsLostDuringTheFounding(t *testing.T) {
 // first one dials it.
 func TestASoleFounderStopsIfAMemberKnowsAnEarlierDirectory(t *testing.T) {
 	founder := newNode(t, 3)
-	founder.id.formed = true
+	founder.meet(newNode(t, 1), newNode(t, 2))
+	require.NoError(t, founder.id.form(1e6))
 	_, _, err := shakeHands(t, newMember(t, nil, cluster.Member{ID: 3, Instance: cluster.Instance{7}}), founder, 3)
 	founder.id.SetMembership(cluster.Membership{Members: []cluster.Member{third}})
 	stop := founder.id.OnRefusal(AsRefusal(err), 0, false)

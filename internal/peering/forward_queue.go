@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
@@ -59,6 +60,7 @@ type ForwardQueue struct {
 	queued   []queuedCall
 	bytes    int                 // of queued
 	inFlight map[uint64]struct{} // ids of the calls that were sent and are not answered
+	owed     int                 // the calls without a result; only for assertions
 }
 
 // NewForwardQueue returns a queue whose link is not connected. k is nil in production.
@@ -88,6 +90,7 @@ func (q *ForwardQueue) Push(c EncodedCall) cluster.Reason {
 	}
 	q.queued = append(q.queued, queuedCall{id: c.id, frames: frames})
 	q.bytes += len(frames)
+	q.trackCalls(1)
 	return cluster.ReasonNone
 }
 
@@ -100,6 +103,7 @@ func (q *ForwardQueue) Withdraw(id uint64) (unsent bool) {
 	}
 	q.bytes -= len(q.queued[i].frames)
 	q.queued = slices.Delete(q.queued, i, i+1)
+	q.trackCalls(-1)
 	return true
 }
 
@@ -115,6 +119,7 @@ func (q *ForwardQueue) Take(dst []byte) ([]byte, int) {
 		n++
 	}
 	q.queued = slices.Delete(q.queued, 0, n)
+	invariant.Assert(n <= 1 || len(dst) <= q.packetBytes, "%d calls of %d bytes fit into a packet", n, len(dst))
 	return dst, n
 }
 
@@ -128,6 +133,7 @@ func (q *ForwardQueue) Settle(replies []cluster.Reply) []cluster.Reply {
 			known = append(known, replies[i])
 		}
 	}
+	q.trackCalls(-len(known))
 	return known
 }
 
@@ -143,9 +149,6 @@ func (q *ForwardQueue) Disconnect() (replies []cluster.Reply, unsent int) {
 	}
 	clear(q.inFlight)
 	q.open, q.queued, q.bytes = false, nil, 0
+	q.trackCalls(-len(replies))
 	return replies, unsent
 }
-
-// Usage returns what counts against the queue's limits: the calls that are queued or in flight, and
-// the bytes of the queued ones.
-func (q *ForwardQueue) Usage() (calls, bytes int) { return len(q.queued) + len(q.inFlight), q.bytes }

@@ -24,7 +24,9 @@ func Greet(e Endpoint, target uint64) (own Hello, packet []byte) {
 	if own = e.Hello(target); own.Application != ApplicationNone {
 		own.Application = ApplicationInquiry
 	}
-	return own, own.Packet()
+	packet = own.Packet()
+	own.assertDecodes(packet)
+	return own, packet
 }
 
 // Accept is the acceptor's half of a handshake. It returns the packet to answer with, which carries

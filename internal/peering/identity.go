@@ -11,6 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // Config is the part of a node's configuration that concerns its handshakes.
@@ -95,6 +96,7 @@ func (i *Identity) meet(node uint64, instance cluster.Instance) error {
 
 // form durably records the founding membership. wall is the wall clock in nanoseconds.
 func (i *Identity) form(wall int64) error {
+	invariant.Equal(len(i.met), len(i.config.Peers), "a node forms only after it has recorded all founders")
 	if err := i.RecordStart(wall); err != nil {
 		return err
 	}
@@ -135,6 +137,7 @@ func foundingDigest(m cluster.Membership, restored string) uint64 {
 // Hello.Complete. stateVersion is the version of the node's state machine. Every peer must support
 // it, so that the handshake refuses, with a clear error, a release that can't apply the log.
 func (i *Identity) Hello(target, stateVersion uint64) Hello {
+	i.assertInvariants()
 	// A node that has joined usually has no configured addresses, and advertises those in the
 	// membership.
 	self := i.configured(i.own.Node)
