@@ -27,6 +27,7 @@ type etcdCall struct {
 	ctx    context.Context
 	cancel context.CancelFunc
 	tasks  []*etcdTask
+	held   int // the watchers and reservations for events that its tasks must release
 
 	requests []any // that the handler has not received yet
 	// sendsMore is set while the client may append to requests.

@@ -178,7 +178,9 @@ func (s *etcdServer) ReserveEvents(ctx context.Context, _ int) (release func()) 
 	if ctx.Err() != nil {
 		return nil
 	}
-	return func() {}
+	k := s.call
+	k.held++
+	return func() { k.held-- }
 }
 
 func (s *etcdServer) Admit(ctx context.Context, q any) error {

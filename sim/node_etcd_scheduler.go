@@ -2,7 +2,10 @@ package sim
 
 import (
 	"context"
+	"fmt"
 	"iter"
+	"runtime"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -24,13 +27,25 @@ type etcdTask struct {
 // taskKilled is the panic that unwinds a task whose process has exited, or whose run is over.
 type taskKilled struct{}
 
+// taskPanic is any other panic of a task, with the task's stack. iter.Pull repeats a panic on the
+// simulator's stack, which does not show where it began. Package fleet calls Callers.
+type taskPanic struct {
+	value   any
+	stack   []byte
+	callers []uintptr
+}
+
+func (p *taskPanic) Error() string      { return fmt.Sprintf("%v\n\n%s", p.value, p.stack) }
+func (p *taskPanic) Callers() []uintptr { return p.callers }
+
 // startTask adds a goroutine to the call. It begins when the running one blocks.
 func (k *etcdCall) startTask(f func()) {
 	t := &etcdTask{poll: func() bool { return true }}
 	t.resume, t.stop = iter.Pull(func(yield func(struct{}) bool) {
 		defer func() {
 			if r := recover(); r != nil && r != (taskKilled{}) {
-				panic(r)
+				callers := make([]uintptr, 64)
+				panic(&taskPanic{r, debug.Stack(), callers[:runtime.Callers(1, callers)]})
 			}
 		}()
 		t.yield = yield
@@ -61,6 +76,9 @@ func onEtcdWake(w *World, ev *event) {
 			}
 			i = -1
 		}
+	}
+	if len(k.tasks) == 0 && k.held != 0 {
+		k.fail("it has ended, and still holds %d watchers or reservations", k.held)
 	}
 }
 

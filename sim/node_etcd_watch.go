@@ -39,6 +39,7 @@ func (s *etcdServer) Watch(ctx context.Context, r watch.Request) (etcd.Watcher, 
 		return nil, s.disturb(policy.ReasonWatchersFull)
 	}
 	s.watchers = append(s.watchers, h)
+	h.call.held++
 	return h, nil
 }
 
@@ -78,6 +79,7 @@ func (h *etcdHubWatcher) Progress() {
 }
 
 func (h *etcdHubWatcher) Close() {
+	h.call.held--
 	if s := h.call.server; s.isRunning() {
 		s.p.watchServer.hub.Cancel(h.id)
 		delete(s.p.watchServer.open, h.id)

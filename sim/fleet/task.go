@@ -116,16 +116,20 @@ func reportOf(result *sim.Result) Report {
 // still that of the panic.
 func panicFailure(v any) *Failure {
 	message := firstLine(fmt.Sprint(v))
-	if where := panicOrigin(); where != "" {
+	if where := panicOrigin(v); where != "" {
 		message += ", in " + where
 	}
 	return &Failure{Kind: Panic, Message: message, Detail: fmt.Sprintf("panic: %v\n\n%s", v, debug.Stack())}
 }
 
-// panicOrigin returns the function that panicked, with its file and line.
-func panicOrigin() string {
+// panicOrigin returns the function that panicked with v, and its file and line.
+func panicOrigin(v any) string {
 	pcs := make([]uintptr, 64)
-	frames := runtime.CallersFrames(pcs[:runtime.Callers(1, pcs)])
+	pcs = pcs[:runtime.Callers(1, pcs)]
+	if coroutine, ok := v.(interface{ Callers() []uintptr }); ok {
+		pcs = coroutine.Callers()
+	}
+	frames := runtime.CallersFrames(pcs)
 	panicking := false
 	for {
 		f, more := frames.Next()
