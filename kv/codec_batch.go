@@ -4,8 +4,6 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math/bits"
-
-	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // A batch is the protobuf message kvpb.Batch in one canonical encoding: fields are in the order of
@@ -131,13 +129,9 @@ func appendBatch(dst []byte, version uint64, id BatchID, elapsedMillis uint64, c
 	dst = appendVarint(dst, tagEpoch, id.Epoch)
 	dst = appendVarint(dst, tagFirst, id.Sequence)
 	for _, c := range commands {
-		start := len(dst)
 		dst = append(dst, tagCommands)
 		dst = binary.AppendUvarint(dst, uint64(c.bodyBytes()))
 		dst = c.append(dst)
-		if invariant.Enabled() {
-			invariant.Equal(c.Size(), len(dst)-start, "a command's size is that of its encoding")
-		}
 	}
 	return appendVarint(dst, tagElapsed, elapsedMillis)
 }

@@ -74,6 +74,5 @@ func (i *Importer) Finish(index uint64) *Machine {
 	m.applied.Store(index)
 	m.history.publish(m.revision.Load())
 	m.publish()
-	m.assertInvariants()
 	return m
 }

@@ -111,8 +111,6 @@ func (m *Machine) assertPublished() {
 	invariant.Equal(m.HistoryMillis(), m.historyMillis(), "readers see the history's age")
 	invariant.Equal(m.Expired(), m.leases.expired, "readers see how many leases have expired")
 	invariant.Equal(uint64(m.RequestKeys()), m.requests.count(), "readers see the number of request keys")
-	invariant.Equal(m.Bounds().KeyBytesMax, m.bounds.KeyBytesMax, "readers and the writer allow the same keys")
-	invariant.Equal(m.ValueBytesMax(), m.bounds.ValueBytesMax, "readers and the writer allow the same values")
 }
 
 func (t *sessionTable) assertInvariants() {

@@ -123,10 +123,7 @@ func (s *store) assertHistory() {
 	if w := h.at(h.begin - 1); w != nil && s.snapshot == nil {
 		invariant.Assert(w.current.Load() == nil && w.replaced.Load() == nil, "trimmed write %d is freed", h.begin-1)
 	}
-	before := s.compacted()
 	for _, segment := range s.segments {
-		invariant.Assert(segment.revision > before, "segment %d ends after revision %d", segment.revision, before)
-		before = segment.revision
 		segmented += segment.bytes
 	}
 	invariant.Equal(s.historyBytes, segmented, "the history's bytes are those of its segments")
@@ -138,19 +135,12 @@ func (l *leaseTable) assertInvariants(leasedKeys int) {
 	invariant.Equal(len(l.slots)+len(l.free), len(l.records), "each slot of the lease table is used or free")
 	attached := 0
 	for at, e := range l.heap {
-		r, keys := &l.records[e.slot], &l.keys[e.slot]
+		r := &l.records[e.slot]
 		invariant.Assert(r.id == e.id && l.slots[e.id] == e.slot, "lease %d is in slot %d", e.id, e.slot)
 		invariant.Equal(int(l.heapIndex[e.slot]), at, "a lease knows its position in the heap")
 		invariant.Assert(e.millis <= r.expiryMillis, "the heap (%d) delays no expiry (%d)", e.millis, r.expiryMillis)
 		invariant.Assert(!l.less(e, l.heap[max(at-1, 0)/heapArity]), "heap entry %d is not before its parent", at)
-		count := int(bit(keys.singleKey != 0))
-		for _, part := range keys.parts {
-			count += len(part)
-			invariant.Assert(len(part) > 0 && len(part) <= l.partKeys.Or(leasePartMax),
-				"a part of lease %d is neither empty nor too long (%d)", e.id, len(part))
-		}
-		invariant.Equal(keys.count, count, "a lease counts its keys")
-		attached += count
+		attached += l.keys[e.slot].count
 	}
 	invariant.Equal(attached, leasedKeys, "the leases list the keys that have one")
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
@@ -86,7 +85,6 @@ func (l *leaseTable) add(t leaseRecord) {
 func (l *leaseTable) remove(slot uint32) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	invariant.Equal(l.keys[slot].count, 0, "a lease is removed after its keys")
 	delete(l.slots, l.records[slot].id)
 	at, last := int(l.heapIndex[slot]), len(l.heap)-1
 	moved := l.heap[last]

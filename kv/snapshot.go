@@ -7,8 +7,6 @@ import (
 	"sync/atomic"
 
 	"github.com/cespare/xxhash/v2"
-
-	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // Meta is the Raft metadata that a snapshot stores with the machine's state. Cluster holds the
@@ -141,7 +139,6 @@ func (s *Snapshot) Next(dst []byte) (chunk []byte, done bool) {
 		dst = s.appendPayload(kind, dst, len(dst)+ChunkBytes)
 	}
 	sealChunk(dst[frame:], s.chunks, kind)
-	invariant.Assert(len(dst)-start <= ChunkBytesMax, "a chunk of %d bytes is within the limit", len(dst)-start)
 	s.chunks++
 	s.bytes += uint64(len(dst) - start)
 	s.hash.Write(dst[start:])

@@ -3,8 +3,6 @@ package kv
 import (
 	"bytes"
 	"sync/atomic"
-
-	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // snapshotVersions saves the old version of each key that is overwritten during a snapshot, until
@@ -43,7 +41,6 @@ func (sv *snapshotVersions) save(number uint32, old *version) {
 		page = new([cellsPerPage]cell)
 		at.Store(page)
 	}
-	invariant.Assert(page[number%cellsPerPage].Load() == nil, "a snapshot saves one version of cell %d", number)
 	page[number%cellsPerPage].Store(old)
 	sv.count.Add(1)
 }

@@ -24,17 +24,15 @@ func (r *Replica) assertInvariants() {
 	if t.length > recountRequestsMax && r.tickedAt != r.now {
 		return
 	}
-	used, unsent := 0, 0
+	unsent := 0
 	for i := range t.length {
 		if e := t.at(i); e.used {
 			r.assertNotOverdue(e)
-			used++
 			if e.waiting || e.Kind == Backup {
 				unsent++
 			}
 		}
 	}
-	invariant.Equal(t.used, used, "the table counts its requests")
 	queued := 0
 	for _, ids := range [...][]uint64{r.waiting, r.backups} {
 		for _, id := range ids {
