@@ -165,3 +165,16 @@ func TestLeasesOfOthers(t *testing.T) {
 	_, err = l.Get(as(adminToken), &kvpb.GetLeaseRequest{Lease: one.Lease})
 	require.Equal(t, codes.NotFound, status.Code(err))
 }
+
+// A stream of keep-alives returns to the quota of all pipelines only what it has taken.
+func TestKeepAlivesBalanceTheirQuota(t *testing.T) {
+	g := start(t, nil)
+	stream, err := kvpb.NewLeaseClient(g.dial()).KeepAlive(background(t))
+	require.NoError(t, err)
+	for id := range uint64(3) {
+		require.NoError(t, stream.Send(&kvpb.KeepAliveRequest{Id: id, Lease: 1}))
+		_, err = stream.Recv()
+		require.NoError(t, err)
+	}
+	eventually(t, "the quota is unused", func() bool { return g.Operations.Usage().Bytes == 0 })
+}

@@ -59,6 +59,9 @@ func (k keepAliveStream) RecvMsg(message any) error {
 		return err
 	}
 	m := message.(*pipelineRequest)
+	if err := m.reserve(1, 0); err != nil {
+		return err
+	}
 	m.reset()
 	*m.add() = operationRequest{id: q.Id, kind: kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, lease: q.Lease}
 	return nil
