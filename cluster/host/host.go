@@ -26,6 +26,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/boottime"
 	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
@@ -551,6 +552,8 @@ func (h *Host) waitAndClose() error {
 	_ = h.server.Stop(stop)
 	h.transport.Close()
 	h.goroutines.Wait()
+	transfer := h.snapshotSlot.released
+	invariant.Assert(transfer == nil || isClosed(transfer), "no snapshot is being received when the store closes")
 	h.flushTraces()
 	h.listeners.close()
 	return h.closeStore()

@@ -25,6 +25,8 @@ type logWriter struct {
 	store logStore
 	host  *Host
 	wake  chan struct{} // capacity 1
+	// written counts the appends, for trackAppends.
+	written uint64
 
 	mu sync.Mutex
 	// appends is the batch for the next group commit. It needs no limit of its own. On a leader,
@@ -123,6 +125,7 @@ func (w *logWriter) groupCommit(appends []cluster.Append) error {
 	if len(appends) == 0 {
 		return nil
 	}
+	w.trackAppends(appends)
 	began := w.host.Now()
 	if _, err := w.store.Append(appends); err != nil {
 		return fmt.Errorf("writing the log: %w", err)

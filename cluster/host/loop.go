@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -90,6 +91,7 @@ func (l *loop) turn() {
 	// Read the time after emptying the inbox, so that it is later than the arrival of every request
 	// in the batch.
 	now, wall := l.readClocks(l.batch.Tick)
+	invariant.Assert(now >= l.statusAt, "the clock does not go back (from %d to %d)", l.statusAt, now)
 	l.replica.Turn(now, wall, &l.batch)
 	for events := l.replica.Next(); events != nil; events = l.replica.Next() {
 		if l.recorder != nil {
@@ -105,6 +107,7 @@ func (l *loop) turn() {
 	}
 	l.host.watches.onApplied(l.replica.Node().Machine())
 	l.publishStatus(now, l.batch.Tick)
+	l.assertPublished(now)
 	if l.replica.More() {
 		l.host.queue.signal()
 	}
@@ -227,6 +230,7 @@ func (l *loop) Respond(r *replica.Response) {
 		if r.Backup != nil {
 			l.host.lastSave = &owner.save
 		}
+		invariant.Equal(len(owner.answer), 0, "a backup gets one response, so the event loop does not block")
 		owner.answer <- *r
 	}
 }
@@ -285,4 +289,5 @@ func (l *loop) abandon() {
 	for i := range responses {
 		l.Respond(&responses[i])
 	}
+	invariant.Equal(l.answered, l.host.queue.unanswered(), "a stopped node has answered each remaining request once")
 }

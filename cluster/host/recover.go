@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
 	"github.com/lockstepdb/lockstep/internal/peering"
@@ -86,6 +87,7 @@ func (h *Host) recover() (node *cluster.Node, replay time.Duration, err error) {
 		h.log.Warn("the record of the peers' progress is lost: they report it again", "error", err.Error())
 	}
 	id := h.Identity()
+	invariant.Assert(id.Formed || id.Join, "founding node %d runs only after it has recorded the formation", id.Node)
 	if id.Instance == h.previous.instance {
 		r.Record.Own = r.Record.Own.Merge(h.previous.Progress)
 	}

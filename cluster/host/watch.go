@@ -11,6 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -66,6 +67,7 @@ func (w *watchDispatcher) cancelAll(stopped bool) {
 		delete(w.watchers, id)
 	}
 	w.hasWatchers.Store(len(w.watchers) > 0)
+	w.assertInvariants()
 }
 
 func (w *watchDispatcher) signal() {
@@ -122,10 +124,12 @@ func (w *watchDispatcher) run(ctx context.Context, stopping <-chan struct{}) {
 func (w *watchDispatcher) step() (more bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	w.assertInvariants()
 	sends, more := w.hub.Step()
 	for _, s := range sends {
-		// This never blocks, because the hub sends only to a watcher that is ready.
-		w.watchers[s.Watcher].batches <- s.Batch
+		batches := w.watchers[s.Watcher].batches
+		invariant.Equal(len(batches), 0, "the hub sends only to a watcher that is ready, so this does not block")
+		batches <- s.Batch
 	}
 	return more
 }

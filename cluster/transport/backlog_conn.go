@@ -5,6 +5,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
 
@@ -30,6 +31,7 @@ func (c *backlogConn) Write(b []byte) (int, error) {
 	defer c.mu.Unlock()
 	n := 0
 	if c.err == nil && c.drained == nil {
+		invariant.Equal(len(c.backlog), 0, "no write overtakes bytes of the backlog")
 		n, c.err = socket.TryWrite(c.Conn, b)
 	}
 	if c.err != nil || n == len(b) {

@@ -103,6 +103,7 @@ func (q *messageQueue) wake() <-chan struct{} { return q.signal }
 func (q *messageQueue) take(dst []byte) ([]byte, int) {
 	q.batch = q.batch[:0]
 	q.mu.Lock()
+	q.assertInvariants()
 	n, size := 0, 0
 	for n < len(q.queued) && (n == 0 || size+cluster.MessageSize(q.queued[n]) <= packetBytesTarget) {
 		size += cluster.MessageSize(q.queued[n])
@@ -145,6 +146,7 @@ func (q *messageQueue) onConnected(bool) {
 func (q *messageQueue) onDisconnected(connected bool) (dropped int, report bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	q.assertInvariants()
 	dropped = len(q.queued)
 	clear(q.queued)
 	q.queued, q.bytes, q.unreachable = q.queued[:0], 0, !connected

@@ -6,6 +6,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // Budget bounds the memory that clients can make a node hold, and evicts clients that hold it
@@ -103,6 +105,7 @@ func (b *Budget) unlock() {
 	}
 	b.evictions += len(b.evicted)
 	b.evicted, b.granted = nil, slices.Delete(b.granted, 0, len(b.granted))
+	b.assertInvariants()
 	if b.ticking || len(b.claims) == 0 {
 		return
 	}
@@ -255,6 +258,7 @@ func (c *Claim) EncodeShared(encode func() []byte) []byte {
 func (c *Claim) Progress(bytes int, memory int64, timed bool) bool {
 	return c.change(func() {
 		c.held += memory
+		invariant.Assert(c.held >= 0, "a claim frees only what it holds (%d bytes are left)", c.held)
 		c.budget.progress(c, bytes, timed)
 	})
 }
@@ -280,5 +284,6 @@ func (c *Claim) Close() {
 		c.pinned = false
 		c.release(0)
 		c.budget.settle(c)
+		invariant.Equal(c.held+c.size.total(), 0, "a closed claim has no bytes")
 	}
 }

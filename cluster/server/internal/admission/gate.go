@@ -96,12 +96,14 @@ func (g *Gate) Leave() {
 	defer g.mu.Unlock()
 	g.inside--
 	g.admitWaiting()
+	g.assertInvariants()
 }
 
 // SetClosed closes or opens the gate. A closed gate admits no call.
 func (g *Gate) SetClosed(closed bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	g.assertInvariants()
 	g.closed = closed
 	g.admitWaiting()
 }

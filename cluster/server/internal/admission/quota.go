@@ -3,6 +3,8 @@ package admission
 import (
 	"sync"
 	"sync/atomic"
+
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // Quota bounds the memory of things that are many and small, such as calls and watches. Unlike a
@@ -96,6 +98,7 @@ func (h *Hold) Add(bytes int64) {
 	defer h.mu.Unlock()
 	if !h.closed {
 		h.bytes += bytes
+		invariant.Assert(h.bytes >= 0, "a hold frees only what it has (%d bytes are left)", h.bytes)
 		h.Quota.used.Add(bytes)
 	}
 }

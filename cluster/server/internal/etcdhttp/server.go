@@ -3,7 +3,6 @@ package etcdhttp
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"net"
 	"net/http"
 	"strings"
@@ -35,7 +34,7 @@ func NewServer(api *grpcapi.Server) *http.Server {
 		ReadHeaderTimeout: s.ReadHeaderTimeout,
 		IdleTimeout:       s.IdleTimeout,
 		MaxHeaderBytes:    s.HeaderBytesMax,
-		ErrorLog:          slog.NewLogLogger(s.Logger.Handler(), slog.LevelDebug),
+		ErrorLog:          s.Log.ForHTTP(),
 		Protocols:         new(http.Protocols),
 		HTTP2: &http.HTTP2Config{
 			// At this limit some clients, such as Java's, fail instead of opening a connection.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // Call is a Request for which one goroutine waits. Calls are pooled. Normally the waiter releases a
@@ -58,6 +59,8 @@ var callPool = sync.Pool{New: func() any {
 // NewCall returns an empty call. The caller passes it to Execute, or releases it.
 func (s *Service) NewCall() *Call {
 	c := callPool.Get().(*Call)
+	invariant.Equal(c.reservedBytes, 0, "a pooled call has no reservation")
+	invariant.Equal(len(c.ready), 0, "a pooled call has no reply")
 	c.Service = s
 	c.Caller = c
 	c.Done = callDone
@@ -73,12 +76,14 @@ func callDone(r *Request) {
 		c.ready <- struct{}{}
 		return
 	}
+	invariant.Equal(c.state.Load(), callAbandoned, "a call is answered once")
 	c.Release()
 }
 
 // Release frees the call's reservations and returns it to the pool. Outside this file it may be
 // called only on a call that was not passed to Execute.
 func (c *Call) Release() {
+	invariant.Assert(c.Service != nil, "a call is released once")
 	if c.reservedBytes != 0 {
 		c.Service.Admission.Bytes().Release(c.reservedBytes)
 		c.reservedBytes = 0

@@ -170,8 +170,9 @@ func (l *RequestLog) warnOfAccessList(list *access.List) {
 	warn()
 }
 
-// Panic logs a panic in a handler.
+// Panic logs a panic in a handler. A failed assertion ends the process instead.
 func (l *RequestLog) Panic(id string, t Transport, k Method, value any, stack []byte) {
+	exitOnViolation(value, stack)
 	if suppressed, ok := l.failures.admit(time.Now(), [...]any{t, k, "panic"}); ok {
 		l.write(slog.LevelError, "panic in a request handler", suppressed, "request", id, "transport", t.String(),
 			"method", k.String(), "panic", fmt.Sprint(value), "stack", string(stack))
