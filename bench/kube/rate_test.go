@@ -9,6 +9,7 @@ import (
 	"flag"
 	"fmt"
 	"net/http"
+	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -23,9 +24,13 @@ import (
 	"github.com/lockstepdb/lockstep/bench/usage"
 	"github.com/lockstepdb/lockstep/internal/harness/launch"
 	"github.com/lockstepdb/lockstep/internal/harness/testbed"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
-func TestMain(m *testing.M) { testbed.Main(m) }
+func TestMain(m *testing.M) {
+	os.Setenv(invariant.Variable, "false") // the nodes inherit it
+	testbed.Main(m)
+}
 
 // measuredStore is a store with its own API server, and its measurements, one per round. The CPU
 // times are empty if the operating system does not report them.

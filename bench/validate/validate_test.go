@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/bench/echo"
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/stretchr/testify/require"
 )
 
@@ -59,6 +60,7 @@ func startEcho(t *testing.T, pace echo.Pace) string {
 // the same latencies.
 func TestK6Agrees(t *testing.T) {
 	prepare(t)
+	t.Setenv(invariant.Variable, "false")
 	if _, err := os.Stat(*k6Binary); err != nil {
 		t.Skipf("k6 is not built: run make k6 (%v)", err)
 	}

@@ -130,6 +130,7 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 		}
 		err = r.analyze()
 	}
+	err = r.reportAssertions(err)
 	return r.result, errors.Join(err, r.cleanUp(err))
 }
 

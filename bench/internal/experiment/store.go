@@ -22,6 +22,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver/shell"
 	"github.com/lockstepdb/lockstep/cluster/host"
 	harness "github.com/lockstepdb/lockstep/internal/harness/store"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
 )
 
@@ -55,6 +56,7 @@ func (t *testbed) startStore(ctx context.Context, s *subject) (err error) {
 	if s.store, t.stores = st, append(t.stores, st); s.isExternal() {
 		return nil
 	}
+	os.Setenv(invariant.Variable, "false") // the nodes of every driver inherit it
 	st.server, st.scraper = s.Driver.Server, native.New(cmp.Or(s.Where, t.binary), "bench", t.nodeFlags)
 	if st.driver, err = t.nodeDriver(s, st.scraper); err != nil {
 		return err

@@ -18,6 +18,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
@@ -86,6 +87,7 @@ func (o *options) runChaos(ctx context.Context, c *cell) error {
 	}
 	var out, errs bytes.Buffer
 	command := exec.Command(o.binary, slices.Concat(args, o.chaosFlags, c.row.Flags)...)
+	command.Env = append(os.Environ(), invariant.Variable+"=false")
 	command.Stdout, command.Stderr = &out, &errs
 	p, err := process.Start(command, nil, process.OnThread)
 	if err != nil {

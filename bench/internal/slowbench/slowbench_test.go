@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/testutil/binary"
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
@@ -36,6 +37,20 @@ func TestTheTableFits(t *testing.T) {
 		}
 	}
 	require.LessOrEqual(t, total, 21*time.Minute)
+}
+
+func TestAssertionsAreOff(t *testing.T) {
+	t.Setenv(invariant.Variable, "true")
+	cells, err := allCells()
+	require.NoError(t, err)
+	o, _, err := parseFlags([]string{"--out", t.TempDir()}, cells, io.Discard)
+	require.NoError(t, err)
+	o.binary = filepath.Join(t.TempDir(), "lockstep")
+	require.NoError(t, os.WriteFile(o.binary, []byte("#!/bin/sh\necho $"+invariant.Variable), 0o755))
+	require.NoError(t, o.runChaos(t.Context(), cells[0]))
+	printed, err := os.ReadFile(filepath.Join(o.out, cells[0].name(), problemName))
+	require.NoError(t, err)
+	require.Equal(t, "not run: false", string(printed))
 }
 
 func TestSloppyFlags(t *testing.T) {

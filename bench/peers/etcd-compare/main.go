@@ -20,6 +20,7 @@ import (
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
 	"github.com/lockstepdb/lockstep/internal/harness/launch"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -33,6 +34,7 @@ var (
 
 func main() {
 	flag.Parse()
+	os.Setenv(invariant.Variable, "false") // the nodes inherit it
 	if err := run(); err != nil {
 		fmt.Fprintln(os.Stderr, "etcd-compare:", err)
 		os.Exit(1)

@@ -23,6 +23,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -132,7 +133,7 @@ func (n *Native) Refusals() []int { return []int{65} }
 // starts with "panic: ". No fault of chaos may make logs diverge, or found a second cluster.
 func (n *Native) Alarms() []string {
 	return []string{"panic in a request handler", "panic: ", "fatal error: ", "DATA RACE", "too_many_pings",
-		"diverged_logs", "earlier_cluster"}
+		"diverged_logs", "earlier_cluster", invariant.Prefix}
 }
 
 // getAdmin fetches a path from a node's admin address.

@@ -17,6 +17,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -40,6 +41,10 @@ func runChaos(ctx context.Context, s settings) error {
 	// This comes first, because it starts the program again, and a plan on stdin can be read once.
 	if err := s.Network.enterNamespace(); err != nil {
 		return err
+	}
+	// The nodes inherit this. A benchmark that runs this command passes "false".
+	if os.Getenv(invariant.Variable) != "false" {
+		os.Setenv(invariant.Variable, "true")
 	}
 	s.Engine = s.findEngine(ctx)
 	p, err := s.loadPlan()
