@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"github.com/lockstepdb/lockstep/cluster"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -82,18 +80,6 @@ func (c *safetyChecker) checkVoteDurable(p *process, term, candidate uint64) {
 func (p *process) checkStoreHealthy() {
 	if err := p.store.Err(); err != nil {
 		p.w.fail("disk", "n%d continues after its disk failed: %v", p.number, err)
-	}
-}
-
-// checkRecoveryDurable verifies that recovery has synced the log's directory. Otherwise the next
-// crash could bring back a removed segment or lose a renamed one, and the next recovery would
-// decide differently.
-func (p *process) checkRecoveryDurable() {
-	now, err := p.disk.mem.List(logDir)
-	if durable := p.disk.mem.DurableNames(nil, logDir); err == nil && !slices.Equal(now, durable) {
-		p.w.fail("disk",
-			"n%d has recovered without syncing its log's directory: %v would survive a crash, but it lists %v",
-			p.number, durable, now)
 	}
 }
 

@@ -2,14 +2,13 @@ package sim
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
 // checkStoreFigures compares the store's figures with the files on its disk. The log's size may
-// include temporary files, and the snapshot that the store relies on must have a durable name.
+// include temporary files.
 func (p *process) checkStoreFigures() {
 	stats, least, most := p.store.Stats(), int64(0), int64(0)
 	names, _ := p.disk.mem.List(logDir) // the store has opened it
@@ -24,10 +23,6 @@ func (p *process) checkStoreFigures() {
 	}
 	if stats.LogBytes < least || stats.LogBytes > most {
 		p.w.fail("disk", "n%d counts %d bytes of log; its disk has %d to %d", p.number, stats.LogBytes, least, most)
-	}
-	if stats.SnapshotIndex > 0 &&
-		!strings.Contains(strings.Join(snapshotFiles(p.disk.mem), ""), fmt.Sprintf("/%016x-", stats.SnapshotIndex)) {
-		p.w.fail("disk", "n%d relies on a snapshot at entry %d that a crash may lose", p.number, stats.SnapshotIndex)
 	}
 }
 

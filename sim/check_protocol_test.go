@@ -152,11 +152,6 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			require.Error(t, f.store.Seal())
 			f.checkStoreHealthy()
 		}},
-		{"disk", "would survive a crash", func(w *World, l, f *process, last cluster.Marks) {
-			_, err := f.disk.mem.Create(logDir + "/a name")
-			require.NoError(t, err)
-			f.checkRecoveryDurable()
-		}},
 		{"bounds", "received snapshots", func(w *World, l, f *process, last cluster.Marks) {
 			require.True(t, f.store.Hold(cluster.SnapshotMark{Index: last.Last, Term: last.Term}))
 			w.checks.checkDiskUsage(f)

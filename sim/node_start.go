@@ -166,7 +166,6 @@ func (p *process) startNode() {
 		return
 	}
 	p.checkStartAfterCorruption(&recovered, epoch)
-	p.checkRecoveryDurable()
 	p.checkStoreFigures()
 	p.readDurable()
 	p.node, p.machine, p.members, p.role =

@@ -80,7 +80,7 @@ func Restore(fsys vfs.FS, dir string, id Identity, mark cluster.SnapshotMark, wr
 	if id.Join {
 		return errors.New("storage: a node that joins gets its state from the cluster, and not from a backup")
 	}
-	return create(fsys, dir, id, func() error {
+	return create(fsys, dir, id, func(fsys vfs.FS) error {
 		o, err := Options{}.validated()
 		if err != nil {
 			return err

@@ -58,6 +58,7 @@ func (s *Store) logCompactionLimit(index uint64, tight bool) uint64 {
 	if kept := s.usableSnapshots(); !tight && len(kept) > 1 && s.options.SnapshotsKept > 1 {
 		index = min(index, kept[len(kept)-2].mark.Index)
 	}
+	s.assertFallbackKept(index, tight)
 	return index
 }
 
@@ -84,6 +85,7 @@ func (s *Store) untrackSegment(seg *segment) {
 	index := min(seg.indexMax, s.durableState.last.index)
 	s.durableState.dropTo(index)
 	s.droppedIndex = max(s.droppedIndex, index)
+	s.assertDropped(seg)
 }
 
 // dropSegment durably removes a segment's file, or renames it to a spare for reuse as a later

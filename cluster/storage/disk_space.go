@@ -69,6 +69,7 @@ func (s *Store) Capacity() int64 {
 
 // usedBytes returns the size of the readable files in a data directory's log and snapshots.
 func usedBytes(fsys vfs.FS, dataDir string) (bytes int64) {
+	defer trackFiles(&fsys).assertFinished(nil)
 	for _, dir := range []string{path.Join(dataDir, logDir), path.Join(dataDir, snapshotDir)} {
 		names, _ := fsys.List(dir) // Recover reports an unreadable directory
 		for _, name := range names {

@@ -127,4 +127,5 @@
 //   - segment.go, frame.go, log_state.go: the log's format and invariants.
 //   - recovery.go, segment_scanner.go, read_buffer.go, load_entries.go, dump.go: reading the log.
 //   - snapshot.go, backup.go: snapshot files. disk_space.go: the disk reserve.
+//   - invariants.go, invariants_files.go: assertions about the state, and about closes and syncs.
 package storage

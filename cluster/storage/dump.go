@@ -24,6 +24,7 @@ type DumpOptions struct {
 // corruption. Corruption is printed; the returned error is from reading the directory or writing to
 // w.
 func Dump(fsys vfs.FS, dir string, w io.Writer, o DumpOptions) error {
+	defer trackFiles(&fsys).assertFinished(nil)
 	d := &dumper{fs: fsys, dir: dir, options: o, w: w}
 	id, err := readIdentity(fsys, dir)
 	if err != nil {

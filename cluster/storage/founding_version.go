@@ -38,7 +38,8 @@ func (s *Store) writeVersionMarker(prefix string, version uint64) error {
 }
 
 // createMarker durably creates an empty file, unless it exists.
-func createMarker(fsys vfs.FS, name string) error {
+func createMarker(fsys vfs.FS, name string) (err error) {
+	defer trackFiles(&fsys).assertFinished(&err)
 	f, err := fsys.Create(name)
 	if err == nil {
 		err = errors.Join(f.Sync(), f.Close())

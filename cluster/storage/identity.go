@@ -283,7 +283,8 @@ func writeIdentity(fsys vfs.FS, dir string, id Identity) error {
 }
 
 // replaceFile durably and atomically creates or replaces a file, whose contents write supplies.
-func replaceFile(fsys vfs.FS, name string, write func(vfs.File) error) error {
+func replaceFile(fsys vfs.FS, name string, write func(vfs.File) error) (err error) {
+	defer trackFiles(&fsys).assertFinished(&err)
 	temp := name + tempSuffix
 	if err := fsys.Remove(temp); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return &FailedError{Op: "remove", File: temp, Err: err}

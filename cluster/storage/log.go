@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -67,7 +68,9 @@ func (s *Store) Append(appends []cluster.Append) (low bool, err error) {
 			s.releaseAllHolds(appends[i].Snapshot)
 		}
 	}
-	return s.countAppended(s.log.appended - before), nil
+	low = s.countAppended(s.log.appended - before)
+	s.assertInvariants(appends)
+	return low, nil
 }
 
 // flushAndSync writes the buffered frames and, if sync is set, fsyncs the log.
@@ -140,8 +143,10 @@ func (s *Store) bufferRecord(r record) error {
 			return err
 		}
 	}
+	start := l.end()
 	l.applyRecord(r)
 	s.encodeRecord(r)
+	invariant.Equal(l.end()-start, size-sealBytes, "a frame has the predicted size")
 	if len(l.buf) >= s.options.Knobs.LogWriteBytes.Or(writeBytesMax) {
 		return s.flush()
 	}
@@ -291,6 +296,7 @@ func (s *Store) beginSegment(seq uint64, prev segmentLink, size int64) error {
 	l.buf, seg.seed = appendSegmentHead(l.buf[:0], seg.segmentHeader, seg.checkpoint)
 	if l.file != nil {
 		// The old file is completely synced, so an error from Close cannot mean lost data.
+		assertSynced(l.file)
 		l.file.Close()
 	}
 	l.current, l.file, l.tempPath = seg, b.file, b.path

@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // The end record is a lower bound of the durable log, stored outside the segments so that it is not
@@ -158,6 +159,7 @@ func (s *Store) RecordEnd() error {
 	s.mu.Lock()
 	next := endRecord{s.durableEnd, 1 - w.slot}
 	s.mu.Unlock()
+	invariant.Assert(!next.end.less(w.end), "the log is durable up to its recorded end %d@%d", w.end.seq, w.end.end)
 	if !w.end.less(next.end) {
 		return nil
 	}
@@ -167,6 +169,7 @@ func (s *Store) RecordEnd() error {
 		op, err = "sync", w.file.SyncData()
 	}
 	if err == nil {
+		assertSynced(w.file)
 		w.endRecord = next
 	} else if !isDiskFull(err) {
 		return s.fail(&FailedError{Op: op, File: path.Join(s.dir, endName), Err: err})

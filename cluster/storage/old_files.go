@@ -146,12 +146,14 @@ func (o *OldFiles) probe() (err error) {
 	if o.probed {
 		return nil
 	}
+	fsys := o.FS
+	defer trackFiles(&fsys).assertFinished(nil)
 	for i := 0; i < probeFiles && err == nil; i++ {
 		name := path.Join(o.Dir, probeName(i))
-		_ = o.FS.Remove(name) // a crash may have left it; Create fails if it is still there
+		_ = fsys.Remove(name) // a crash may have left it; Create fails if it is still there
 		var f vfs.File
-		if f, err = o.FS.Create(name); err == nil {
-			defer o.FS.Remove(name)
+		if f, err = fsys.Create(name); err == nil {
+			defer fsys.Remove(name)
 			err = errors.Join(f.Preallocate(probeFileBytes), f.Close())
 		}
 	}
@@ -223,6 +225,7 @@ func setBytes(fsys vfs.FS, set string) int64 {
 // storedBytes returns the total and the largest size of the store's readable files in a
 // subdirectory, except for temporary ones.
 func storedBytes(fsys vfs.FS, dir, sub string) (total, largest int64) {
+	defer trackFiles(&fsys).assertFinished(nil)
 	names, _ := fsys.List(path.Join(dir, sub)) // SetAside reports an unreadable directory
 	for _, name := range names {
 		if isTemp(name) || !isOwnFile(sub, name) {

@@ -54,6 +54,7 @@ func (s *Store) LoadRecord() (crosscheck.Record, error) {
 
 // readRecord returns the record in a directory, and the instance that has saved it.
 func readRecord(fsys vfs.FS, dir string) (instance cluster.Instance, r crosscheck.Record, err error) {
+	defer trackFiles(&fsys).assertFinished(nil)
 	name := path.Join(dir, peersName)
 	f, err := fsys.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {

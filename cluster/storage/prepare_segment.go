@@ -67,6 +67,7 @@ func (s *Store) prepare() error {
 		if err != nil {
 			return err
 		}
+		assertSynced(next.file)
 	}
 	for _, name := range s.takeSurplusSpares() {
 		if err := s.fs.Remove(name); err != nil {

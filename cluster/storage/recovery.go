@@ -319,6 +319,7 @@ func (s *Store) RecoverAndLoad(load func(*SnapshotReader) error) (Recovered, err
 	if err := s.resumeWriting(r); err != nil {
 		return Recovered{}, s.fail(err)
 	}
+	s.assertRecovered(r)
 	return Recovered{
 		Epoch: s.log.state.epoch, Restarted: restarted, HardState: s.log.state.hard, Snapshot: r.snapshot,
 		Entries: entries, TailCutBytes: r.tail.cutBytes, SnapshotsRejected: r.rejected,
@@ -349,6 +350,7 @@ func (s *Store) resumeWriting(r *recovery) error {
 	if err := s.openEndRecord(r); err != nil {
 		return err
 	}
+	r.assertDurable(s)
 	l := &s.log
 	l.state = r.state
 	l.state.hard = r.hardState()
@@ -388,7 +390,8 @@ func (s *Store) resumeWriting(r *recovery) error {
 // repairTail truncates the last segment after its last intact frame, and makes the remaining frames
 // durable. It rewrites the bytes from t.durable on, which no frame records as synced, because they
 // may have been read from pages that a failed fsync marked clean without writing them.
-func repairTail(fsys vfs.FS, seg *segment, t tornTail) error {
+func repairTail(fsys vfs.FS, seg *segment, t tornTail) (err error) {
+	defer trackFiles(&fsys).assertFinished(&err)
 	f, err := fsys.OpenReadWrite(seg.path)
 	if err != nil {
 		return &FailedError{Op: "open", File: seg.path, Err: err}
@@ -415,6 +418,7 @@ func rewriteTail(f vfs.File, seg *segment, t tornTail) error {
 		}
 		off += int64(len(b))
 	}
+	assertWritten(f, t.end-t.durable)
 	// The new segment's checkpoint will record where this segment ends, which invalidates the torn
 	// tail anyway. Truncating the tail frees disk space for the new segment.
 	if err := f.Truncate(t.end); err != nil {

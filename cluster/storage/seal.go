@@ -38,5 +38,6 @@ func (s *Store) seal() error {
 	}
 	l.sealedEnd = l.end()
 	s.countAppended(sealBytes)
+	s.assertInvariants(nil)
 	return nil
 }

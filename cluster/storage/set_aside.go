@@ -11,6 +11,7 @@ import (
 	"syscall"
 
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 const (
@@ -61,6 +62,7 @@ func SetAside(fsys vfs.FS, dir string) (kept string, err error) {
 // or begun to delete, also with an error.
 func (o *OldFiles) SetAside() (kept string, deleted []DeletedSet, err error) {
 	fsys, dir := o.FS, o.Dir
+	defer trackFiles(&fsys).assertFinished(&err)
 	o.Keep = o.Keep || hasDiverged(fsys, dir)
 	if err := MarkLost(fsys, dir); err != nil {
 		return "", nil, err
@@ -83,6 +85,9 @@ func (o *OldFiles) SetAside() (kept string, deleted []DeletedSet, err error) {
 			}
 		}
 	}
+	if invariant.Enabled() {
+		assertNameDurable(fsys, path.Join(dir, identityName))
+	}
 	if interrupted || o.Keep || hasHeldData(fsys, dir) {
 		err = o.moveFiles(kept)
 	} else {
@@ -95,6 +100,7 @@ func (o *OldFiles) SetAside() (kept string, deleted []DeletedSet, err error) {
 	if slices.ContainsFunc(deleted, func(d DeletedSet) bool { return d.Path == kept }) {
 		kept = ""
 	}
+	invariant.Assert(!o.Keep || kept != "", "the files of %s are kept if they may be the only copy", dir)
 	return kept, deleted, err
 }
 
@@ -234,8 +240,9 @@ func (o *OldFiles) moveFiles(to string) error {
 
 // moveFile durably moves a file to another directory. It copies the file if that directory is on
 // another file system, as when log/ is a symbolic link to a faster disk.
-func moveFile(fsys vfs.FS, from, to string) error {
-	err := rename(fsys, from, to)
+func moveFile(fsys vfs.FS, from, to string) (err error) {
+	defer trackFiles(&fsys).assertFinished(&err)
+	err = rename(fsys, from, to)
 	if err == nil {
 		return syncDir(fsys, path.Dir(from))
 	}
@@ -258,7 +265,8 @@ func moveFile(fsys vfs.FS, from, to string) error {
 }
 
 // removeFiles durably deletes the store's files in dir.
-func removeFiles(fsys vfs.FS, dir string) error {
+func removeFiles(fsys vfs.FS, dir string) (err error) {
+	defer trackFiles(&fsys).assertFinished(&err)
 	files, err := listOwnFiles(fsys, dir)
 	for _, name := range files {
 		if err := removeDurably(fsys, path.Join(dir, name)); err != nil {

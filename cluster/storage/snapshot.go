@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // A snapshot file consists of a header, chunks, and a trailer, so that truncation at any offset is
@@ -172,6 +173,7 @@ func (w *SnapshotWriter) release() {
 	w.done = true
 	*w.pooled, w.buf = w.buf[:0], nil
 	snapshotBuffers.Put(w.pooled)
+	w.assertInvariants()
 	w.s.releaseWriter(w.mark)
 }
 
@@ -242,6 +244,7 @@ func (w *SnapshotWriter) Write(chunk []byte) error {
 	if len(chunk) > SnapshotChunkBytesMax {
 		return fmt.Errorf("storage: snapshot chunk of %d bytes, at most %d", len(chunk), SnapshotChunkBytesMax)
 	}
+	w.assertInvariants()
 	w.buf = append(appendChunkHeader(w.buf, uint32(len(chunk)), w.chunks), chunk...)
 	checksumChunk(w.buf, w.seed)
 	w.chunks++
@@ -336,6 +339,9 @@ func (s *Store) publishSnapshot(w *SnapshotWriter) error {
 	if err := rename(s.fs, w.temp, s.snapshotPath(w.mark)); err != nil {
 		return s.fail(err)
 	}
+	if invariant.Enabled() {
+		assertNameDurable(s.fs, s.snapshotPath(w.mark))
+	}
 	if err := s.removeSnapshots(s.trackSnapshot(snapshotFile{w.mark, w.off})); err != nil {
 		return s.fail(err)
 	}
@@ -389,7 +395,9 @@ func (s *Store) pruneSnapshots(added snapshotFile) (keep map[string]bool) {
 			retained = insertSnapshot(retained, f)
 		}
 	}
+	before := s.snapshots
 	s.snapshots = retained
+	s.assertPruned(before, added)
 	keep = map[string]bool{}
 	for _, f := range retained {
 		keep[snapshotName(f.mark)] = true
@@ -547,6 +555,7 @@ func openSnapshot(fsys vfs.FS, name string, mark cluster.SnapshotMark, clusterHa
 // openAnySnapshot opens a snapshot file with any name and of any cluster. It also returns the hash
 // of the cluster's name.
 func openAnySnapshot(fsys vfs.FS, name string) (r *SnapshotReader, clusterHash uint64, err error) {
+	defer trackFiles(&fsys).assertClosedOnError(&err)
 	f, err := fsys.Open(name)
 	if err != nil {
 		return nil, 0, fmt.Errorf("storage: open snapshot: %w", err)
@@ -688,6 +697,7 @@ func (r *SnapshotReader) Close() error { return r.file.Close() }
 func verifySnapshot(
 	fsys vfs.FS, name string, mark cluster.SnapshotMark, clusterHash uint64, load func(*SnapshotReader) error,
 ) (bytes int64, err error) {
+	defer trackFiles(&fsys).assertFinished(nil)
 	r, err := openSnapshot(fsys, name, mark, clusterHash)
 	if err != nil {
 		return 0, err

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/internal/lib/tasks"
 )
@@ -132,11 +133,12 @@ func Lock(fsys vfs.FS, dir string) (io.Closer, error) { return fsys.Lock(path.Jo
 // directory already has an identity file, or has a log or snapshots without one. After a crash
 // during Create it can be called again.
 func Create(fsys vfs.FS, dir string, id Identity) error {
-	return create(fsys, dir, id, func() error { return createGenesis(fsys, dir, id, genesis(id.Join)) })
+	return create(fsys, dir, id, func(fsys vfs.FS) error { return createGenesis(fsys, dir, id, genesis(id.Join)) })
 }
 
 // create creates a data directory whose initial log and snapshot are written by writeLog.
-func create(fsys vfs.FS, dir string, id Identity, writeLog func() error) error {
+func create(fsys vfs.FS, dir string, id Identity, writeLog func(vfs.FS) error) (err error) {
+	defer trackFiles(&fsys).assertFinished(&err)
 	if err := id.validate(); err != nil {
 		return err
 	}
@@ -152,7 +154,7 @@ func create(fsys vfs.FS, dir string, id Identity, writeLog func() error) error {
 	return errors.Join(createLocked(fsys, dir, id, writeLog), lock.Close())
 }
 
-func createLocked(fsys vfs.FS, dir string, id Identity, writeLog func() error) error {
+func createLocked(fsys vfs.FS, dir string, id Identity, writeLog func(vfs.FS) error) error {
 	_, err := readIdentity(fsys, dir)
 	if err == nil {
 		return &fs.PathError{Op: "storage: create", Path: path.Join(dir, identityName), Err: fs.ErrExist}
@@ -166,7 +168,7 @@ func createLocked(fsys vfs.FS, dir string, id Identity, writeLog func() error) e
 	if err := removeIncompleteCreate(fsys, dir); err != nil {
 		return err
 	}
-	if err := writeLog(); err != nil {
+	if err := writeLog(fsys); err != nil {
 		return err
 	}
 	// Write the identity file last, so that a directory that has one is complete.
@@ -208,8 +210,9 @@ func removeIncompleteCreate(fsys vfs.FS, dir string) error {
 
 // Open locks a data directory, reads its identity, and checks its format version. It changes only
 // the lock file. The identity that it has read is durable.
-func Open(fsys vfs.FS, dir string, o Options) (*Store, error) {
-	o, err := o.validated()
+func Open(fsys vfs.FS, dir string, o Options) (_ *Store, err error) {
+	defer trackFiles(&fsys).assertClosedOnError(&err)
+	o, err = o.validated()
 	if err != nil {
 		return nil, err
 	}
@@ -229,6 +232,9 @@ func Open(fsys vfs.FS, dir string, o Options) (*Store, error) {
 	}
 	if err != nil {
 		return nil, errors.Join(err, lock.Close())
+	}
+	if invariant.Enabled() {
+		assertNameDurable(fsys, path.Join(dir, identityName))
 	}
 	return &Store{fs: fsys, dir: dir, id: id, owner: id.owner(), options: o, lock: lock, space: newSpaceMonitor(o)}, nil
 }
@@ -294,6 +300,7 @@ func (s *Store) Close() error {
 	if s.closed.Swap(true) {
 		return nil
 	}
+	defer s.assertReleased()
 	var errs []error
 	if s.log.file != nil {
 		errs = append(errs, s.log.file.Close())
