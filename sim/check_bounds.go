@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"cmp"
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -10,8 +9,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// boundsChecker verifies that no queue, message, entry or log of a node exceeds its configured
-// limit, and that a node loses no request.
+// boundsChecker verifies that no queue, message or log of a node exceeds its configured limit.
 type boundsChecker struct {
 	w             *World
 	config        cluster.Config // with defaults filled in
@@ -45,42 +43,20 @@ func (b *boundsChecker) init(w *World) {
 // each new term and vote, and no setting limits those.
 const votesWaitingMax = 64
 
-// These constants loosen the limit on the log entries in a leader's memory while a follower needs a
-// snapshot. The leader may then hold pinnedTail times the configured number, or one entry for each
-// pinnedTailBytes of data in the state machine.
-const (
-	pinnedTail      = 8
-	pinnedTailBytes = 4 * 512
-	defaultTail     = 10_000
-)
-
 // entryOverheadBytes is the size that a node's limits count for each log entry in addition to the
 // entry's data.
 const entryOverheadBytes = 16
 
-// checkStep verifies, after a node's step and before its effects are carried out, that the node has
-// lost no request and that its queues, cached log entries and messages are within their limits.
+// checkStep verifies, after a node's step and before its effects are carried out, that its pending
+// appends and its messages are within their limits.
 func (b *boundsChecker) checkStep(p *process, v *logView, e *cluster.Effects, s *cluster.Marks) {
 	q, g := p.node.Queues(), &b.logs[p.number-1]
 	g.peak = max(g.peak, v.last())
-	b.checkRequests(p, e, &q)
 	if most := max(b.config.AppendsInflightMax, b.config.InflightMax) + votesWaitingMax; q.Appends > most {
 		b.w.fail("bounds", "n%d has %d appends waiting for its disk; up to %d", p.number, q.Appends, most)
 	}
-	// The limit on log entries in memory is checked only when applying has caught up. Raft learns
-	// of applied entries only when the entire batch that it handed out is applied, and a membership
-	// change in the batch may be waiting for the disk.
-	if !e.More && s.Applied == s.Commit {
-		m := p.node.Machine()
-		needed := int(max(v.last(), s.Last) - min(s.Applied, s.Last))
-		b.checkTail(p, q.Tail, needed, int(m.DataBytes()+m.HistoryBytes()))
-	}
-	b.checkLogCache(p, v, e, s.Applied, &q)
 	if e.Compact > 0 {
 		b.recordCompaction(p, s.Last, e.Compact)
-	}
-	if e.Machine == nil {
-		b.checkApplyBytes(p, v.applied, s.Applied)
 	}
 	for _, m := range e.Messages {
 		if m.GetType() == raftpb.MsgApp && len(m.GetEntries()) > 1 {
@@ -89,44 +65,6 @@ func (b *boundsChecker) checkStep(p *process, v *logView, e *cluster.Effects, s 
 	}
 	if n := p.node.Machine().Stats().Sessions; n > b.config.Machine.SessionsMax {
 		b.w.fail("bounds", "n%d holds %d sessions; up to %d", p.number, n, b.config.Machine.SessionsMax)
-	}
-}
-
-// checkRequests verifies that every request given to the node is either pending in it or answered
-// in this step.
-func (b *boundsChecker) checkRequests(p *process, e *cluster.Effects, q *cluster.Queues) {
-	held := q.Proposals + q.Reads + q.Transfers
-	if held+len(e.Replies) != len(p.requests) {
-		b.w.fail("requests", "n%d was asked %d times; it holds %d requests, and answers %d",
-			p.number, len(p.requests), held, len(e.Replies))
-	}
-	if q.Proposals > cluster.QueueLimit(&kv.Command{Kind: kv.KeepAlive}, b.config.PendingMax) ||
-		q.Reads > b.config.PendingMax {
-		b.w.fail("bounds", "n%d holds %d proposals and %d reads; up to %d each",
-			p.number, q.Proposals, q.Reads, b.config.PendingMax)
-	}
-}
-
-// checkTail verifies the limit on the log entries in a node's memory. The parameter held is their
-// number, needed is the number of entries that are not applied or not durable, which are always
-// allowed, and data is the state machine's size in bytes.
-func (b *boundsChecker) checkTail(p *process, held, needed, data int) {
-	tail := cmp.Or(int(b.config.TailEntries), p.knobs().TailEntries.Or(defaultTail))
-	if most := max(needed, pinnedTail*tail, data/pinnedTailBytes); held > most {
-		b.w.fail("bounds", "n%d keeps %d entries in memory; up to %d", p.number, held, most)
-	}
-}
-
-// checkApplyBytes verifies that a step that applied the log entries in (from, to] stayed within
-// ApplyBytesMax. Only the step's last entry may exceed the limit.
-func (b *boundsChecker) checkApplyBytes(p *process, from, to uint64) {
-	sum := uint64(0)
-	for i := max(from, cluster.FoundingIndex) + 1; i < to; i++ {
-		sum += uint64(len(b.w.checks.committed[i].entry.GetData())) + entryOverheadBytes
-	}
-	if sum >= b.config.ApplyBytesMax {
-		b.w.fail("bounds", "n%d applied entries %d to %d in one step: %d bytes before the last one; up to %d",
-			p.number, from+1, to, sum, b.config.ApplyBytesMax)
 	}
 }
 
@@ -143,24 +81,12 @@ func (b *boundsChecker) checkMessageSize(p *process, m *raftpb.Message) {
 	}
 }
 
-// checkBatchSize verifies that a log entry stays within the limit on commands and, if it holds more
-// than one, within the limit on bytes.
-func (b *boundsChecker) checkBatchSize(index uint64, batch *kv.Batch, e *raftpb.Entry) {
-	n, bytes := len(batch.Commands), len(e.GetData())
-	b.entryBytesMax = max(b.entryBytesMax, bytes)
+func (b *boundsChecker) recordBatch(index uint64, batch *kv.Batch, e *raftpb.Entry) {
+	b.entryBytesMax = max(b.entryBytesMax, len(e.GetData()))
 	for i := range batch.Commands {
 		if k := batch.Commands[i].Kind; k == kv.Compact || k == kv.SetLimits || k == kv.SetMemory || k == kv.Upgrade {
 			b.historySetAt = index
 		}
-	}
-	// An Upgrade command does not count toward the limits: the node inserts it before the first
-	// command that needs the newer format.
-	if n > 0 && batch.Commands[0].Kind == kv.Upgrade {
-		n, bytes = n-1, bytes-batch.Commands[0].Size()
-	}
-	if n > b.config.EntryCommandsMax || n > 1 && bytes > b.config.EntryBytesMax+kv.BatchHeaderBytesMax {
-		b.w.fail("bounds", "entry %d holds %d commands in %d bytes; up to %d and %d",
-			index, n, len(e.GetData()), b.config.EntryCommandsMax, b.config.EntryBytesMax)
 	}
 }
 

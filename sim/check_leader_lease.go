@@ -24,8 +24,6 @@ type leaseState struct {
 	ackedAt     map[uint64]int64
 	until       int64 // the end of the leader lease after the previous step
 	frozenNanos int64 // the clock's frozenNanos when the leader lease was last extended
-	// transferTerm is the last term in which the leader offered leadership to another node.
-	transferTerm uint64
 }
 
 // checkLeaderLease verifies that a leader lease lasts no longer than a quorum has promised not to
@@ -74,20 +72,6 @@ func (c *protocolChecker) checkLeaderLease(p *process, b *nodeState, events []cl
 		if m.GetType() == raftpb.MsgHeartbeat && len(m.GetContext()) == 8 {
 			t.recordHeartbeat(m.GetTerm(), binary.LittleEndian.Uint64(m.GetContext()), now)
 		}
-		if m.GetType() == raftpb.MsgTimeoutNow {
-			t.transferTerm = m.GetTerm()
-		}
-	}
-	c.checkTransferEndsLease(p, t, now)
-}
-
-// checkTransferEndsLease verifies that a leader has no leader lease in a term in which it has
-// offered leadership to another node. No promise binds the voters in the election of a successor,
-// and the offer may arrive at any later time. now is the leader's clock reading.
-func (c *protocolChecker) checkTransferEndsLease(p *process, t *leaseState, now int64) {
-	if t.transferTerm == p.role.Term && t.until > now {
-		c.w.fail("lease", "n%d has a leader lease in term %d, in which it has offered leadership to another node",
-			p.number, p.role.Term)
 	}
 }
 

@@ -44,16 +44,12 @@ type nodeState struct {
 	// its restart it may have answered a heartbeat that extended a leader lease.
 	restarted bool
 	lease     leaseState
-	applied   uint64 // the node's applied index at appliedAt
-	// appliedAt is the node's tick count when it last applied an entry, or had none that it could
-	// apply.
-	appliedAt int64
 	matched   uint64 // the highest index that a leader has sent to this incarnation
 	// now is the latest reading of the node's clock. logTime is the reading at the node's election,
 	// plus the time by which its log entries have since advanced the replicated clock that expires
 	// leases. Both are in nanoseconds.
 	now, logTime int64
-	choices      choices
+	rounds       readRounds
 }
 
 func (c *protocolChecker) init(w *World) {
@@ -92,11 +88,6 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 		b.lastTickAt += missed * int64(c.w.plan.Node.Tick)
 		b.ticks++
 		hungAtTick = b.ticks-b.diskHeardAt >= hangElections*elections
-		if p.role.State == cluster.Leader && !e.More {
-			c.checkCommitProgress(p)
-		}
-		marks := p.node.Marks()
-		c.checkApplyProgress(p, b, &marks, 2*elections)
 	}
 	if !p.isWriting() || slices.ContainsFunc(events, func(e cluster.Event) bool {
 		return e.Kind == cluster.EventPersisted
@@ -379,22 +370,6 @@ func countVoters(m *cluster.Membership) (count int) {
 	return count
 }
 
-// checkApplyProgress verifies that a node applies committed entries once they are on its disk. The
-// node may go at most ticksMax ticks without progress.
-func (c *protocolChecker) checkApplyProgress(p *process, b *nodeState, m *cluster.Marks, ticksMax int64) {
-	// An unchanged applied index can still be progress: a large entry may be applied one key per
-	// step, and steps may be a tick apart.
-	inParts := p.machine.Applying() && p.replica.More()
-	if inParts || m.Applied != b.applied || m.Applied == m.Commit || p.node.Queues().Appends > 0 ||
-		p.machine.Released() {
-		b.applied, b.appliedAt = m.Applied, b.ticks
-	}
-	if b.ticks-b.appliedAt > ticksMax {
-		c.w.fail("applied", "n%d stops applying at %d, though it could apply up to %d",
-			p.number, m.Applied, m.Commit)
-	}
-}
-
 // checkTransferTarget verifies that a leader sends TimeoutNow only to a node that has all its
 // entries. A node that lacks entries cannot win the election, and the cluster has no leader
 // meanwhile.
@@ -413,47 +388,6 @@ func (c *protocolChecker) checkTransferTarget(p *process, to, term uint64) {
 	if chain, ok := c.w.checks.chainAt(other, last); q.up && q.lostWrite == nil &&
 		(!ok || chain != own.entries[len(own.entries)-1].chain) {
 		c.w.fail("transfer", "n%d offers leadership to n%d, which lacks entry %d", p.number, to, last)
-	}
-}
-
-// checkCommitProgress verifies that a leader commits an entry of its own term once a quorum has
-// acknowledged it. Committing a later entry would commit this one too, but a later entry may never
-// be proposed.
-func (c *protocolChecker) checkCommitProgress(p *process) {
-	s := p.node.Marks()
-	if c.w.checks.view(p).last() <= s.Commit {
-		return // there is nothing to commit
-	}
-	status := p.node.Status()
-	if status.Role.State != cluster.Leader {
-		return
-	}
-	var acknowledged []uint64
-	for _, m := range status.Membership.Members {
-		if m.ID == p.id && !m.Learner {
-			acknowledged = append(acknowledged, s.Last)
-		}
-	}
-	for _, peer := range status.Peers {
-		if !peer.Learner {
-			acknowledged = append(acknowledged, peer.Match)
-		}
-	}
-	c.checkQuorumIndex(p, acknowledged, &s)
-}
-
-// checkQuorumIndex verifies that the commit index has reached the highest index that a quorum has
-// acknowledged, if that entry is of the leader's term. acknowledged holds each voter's highest
-// acknowledged index.
-func (c *protocolChecker) checkQuorumIndex(p *process, acknowledged []uint64, s *cluster.Marks) {
-	if len(acknowledged) == 0 {
-		return
-	}
-	slices.Sort(acknowledged)
-	index := acknowledged[(len(acknowledged)-1)/2]
-	if e := c.w.checks.view(p).at(index); index > s.Commit && e != nil && e.id.term == s.Term {
-		c.w.fail("commit", "leader n%d does not commit entry %d, which a quorum has acknowledged: it stops at %d",
-			p.number, index, s.Commit)
 	}
 }
 

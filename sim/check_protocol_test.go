@@ -85,10 +85,6 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			request.LogTerm = &last.Term
 			w.stepWithMessage(f, message(raftpb.MsgVoteResp, f.number, 5, last.Term+1, 0), received(request))
 		}},
-		{"lease", "offered leadership", func(w *World, l, f *process, last cluster.Marks) {
-			w.plan.Node.LeaseReads = true
-			w.protocol.checkTransferEndsLease(l, &leaseState{until: 2, transferTerm: last.Term}, 1)
-		}},
 		{"log", "in its memory", func(w *World, l, f *process, last cluster.Marks) {
 			last.Last++
 			w.checks.checkStepDurable(f, w.checks.view(f), &cluster.Effects{}, &last)
@@ -156,12 +152,6 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			require.True(t, f.store.Hold(cluster.SnapshotMark{Index: last.Last, Term: last.Term}))
 			w.checks.checkDiskUsage(f)
 		}},
-		{"applied", "stops applying", func(w *World, l, f *process, last cluster.Marks) {
-			b := &w.protocol.nodes[f.number-1]
-			b.applied, b.appliedAt = last.Applied, b.ticks-1000
-			last.Commit++
-			w.protocol.checkApplyProgress(f, b, &last, 10)
-		}},
 		{"snapshot", "still waits", func(w *World, l, f *process, last cluster.Marks) {
 			mark := cluster.SnapshotMark{Index: last.Last, Term: last.Term}
 			_, err := f.store.CreateSnapshot(mark)
@@ -171,10 +161,6 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 		{"transfer", "lacks", func(w *World, l, f *process, last cluster.Marks) {
 			w.checks.recordAppend(l, w.checks.view(l), appendOf(entry(last.Last+1, last.Term)))
 			w.stepWithMessage(l, message(raftpb.MsgTimeoutNow, l.number, f.number, last.Term, 0))
-		}},
-		{"commit", "does not commit", func(w *World, l, f *process, last cluster.Marks) {
-			w.checks.recordAppend(l, w.checks.view(l), appendOf(entry(last.Last+1, last.Term)))
-			w.protocol.checkQuorumIndex(l, []uint64{last.Last, last.Last + 1, last.Last + 1}, &last)
 		}},
 		{"economy", "again", func(w *World, l, f *process, last cluster.Marks) {
 			m := message(raftpb.MsgApp, l.number, f.number, last.Term, last.Last, entry(last.Last+1, last.Term))

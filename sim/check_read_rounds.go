@@ -18,7 +18,8 @@ type readRounds struct {
 	// These are ticks: when that round is overdue (0 if it has ended), when the readiness check has
 	// begun, when the next one is due, and when the last one that has passed counts no more.
 	retryAt, checkedAt, renewAt, readyUntil int64
-	mayCampaign                             bool // the next tick may end its election timeout
+	mayCampaign                             bool  // the next tick may end its election timeout
+	statusAt                                int64 // the tick of the next checkReady
 }
 
 // awaitedIndex is a read or a readiness check.
@@ -27,6 +28,16 @@ type awaitedIndex struct {
 	get   bool
 	round string // the context of the first round after its arrival, or ""
 	index uint64 // from the first answer to that round or a later one, or 0
+}
+
+// checkReadRounds checks a step that the protocolChecker has seen.
+func (p *process) checkReadRounds(events []cluster.Event, e *cluster.Effects) {
+	b := &p.w.protocol.nodes[p.number-1]
+	b.rounds.checkStep(p, events, e, b.ticks)
+	if p.w.failure == nil && b.ticks >= b.rounds.statusAt {
+		b.rounds.statusAt = b.ticks + 3 // a Status is too expensive for every step
+		b.rounds.checkReady(p, new(p.node.Status()), e, b.ticks)
+	}
 }
 
 // checkStep verifies a follower's rounds and reads. ticks includes the tick of this step.

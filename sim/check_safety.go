@@ -66,7 +66,6 @@ type logView struct {
 	// ackedTerm the term of its latest such response.
 	ackedIndex, ackedTerm uint64
 	hasher                kv.StateHasher
-	lastFrozen            *kv.Machine // that of the latest snapshot or backup
 }
 
 // foundingChain is the digest of a new cluster's initial log, up to cluster.FoundingIndex. It is
@@ -324,7 +323,7 @@ func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, chan
 		if b, err = kv.DecodeBatch(e.entry.GetData()); err != nil {
 			c.w.fail("codec", "entry %d, which n%d commits, does not decode: %v", index, p.number, err)
 		}
-		c.bounds.checkBatchSize(index, &b, e.entry)
+		c.bounds.recordBatch(index, &b, e.entry)
 		c.w.protocol.checkLogTime(p, e.id.term, b.ElapsedMillis)
 		c.checkLeaderCompaction(index, &b)
 	}

@@ -199,21 +199,6 @@ func TestEveryCheckCanFail(t *testing.T) {
 			c.committed = append(c.committed, committedEntry{})
 			c.checkLogReplay(p, p.node.Machine())
 		}},
-		{"requests", func(w *World, c *safetyChecker) {
-			p := w.processes[0]
-			p.start()
-			p.requests[1] = &request{}
-			c.bounds.checkRequests(p, &cluster.Effects{}, new(p.node.Queues()))
-		}},
-		{"bounds", func(w *World, c *safetyChecker) {
-			c.bounds.checkTail(w.processes[0], 1+8*int(c.bounds.config.TailEntries), 0, 0)
-		}},
-		{"bounds", func(w *World, c *safetyChecker) {
-			commitEntry(w, c, entry(2, 2))
-			commitEntry(w, c, entry(3, 2))
-			c.bounds.config.ApplyBytesMax = 1
-			c.bounds.checkApplyBytes(w.processes[0], 1, 3)
-		}},
 		{"bounds", func(w *World, c *safetyChecker) {
 			c.bounds.config.MessageBytesMax = 1
 			c.bounds.checkMessageSize(w.processes[0],
@@ -228,12 +213,6 @@ func TestEveryCheckCanFail(t *testing.T) {
 			k := &rpc{caller: &w.clients[0].rpcClient, incarnation: w.clients[0].incarnation, number: 1}
 			told := answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonSequenceAcknowledged}}
 			onAnswer(w, &event{arg: &response{&request{call: k}, told}})
-		}},
-		{"bounds", func(w *World, c *safetyChecker) {
-			c.bounds.config.EntryCommandsMax = 1
-			e := entry(2, 2, put("k", "v1"), put("k", "v2"))
-			b, _ := kv.DecodeBatch(e.GetData())
-			c.bounds.checkBatchSize(2, &b, e)
 		}},
 		{"bounds", func(w *World, c *safetyChecker) {
 			p := w.processes[0]

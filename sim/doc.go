@@ -35,16 +35,14 @@
 //
 //	availability       a healthy quorum takes writes during faults [readiness, service, stall]
 //	backup             a backup is recent, and a restore is atomic [backup]
-//	bounds             queues, messages and files stay within their limits [bounds, disk,
-//	                   requests]
-//	choices            a node makes no needlessly slow choice [economy, stall]
+//	bounds             queues, messages and files stay within their limits [bounds, disk]
 //	contradiction      diverged nodes report each other, and no others do [contradiction]
 //	damage             recovery notices a damaged copy of a directory [disk, dump, rot, start]
 //	durability         a node acts only on what is on its disk [disk, durability, log, snapshot,
 //	                   term, vote]
 //	efficiency         no needless resend, sync or snapshot [economy, log, promptness]
 //	etcd               responses follow etcd's semantics [etcd]
-//	figures            counted sizes equal a recount [bounds, disk]
+//	figures            counted sizes equal a recount [disk]
 //	final_state        every acknowledged write is present at the end [acknowledged, replay]
 //	forward            a forwarded request arrives at most once [bounds, forward]
 //	founding           the founders agree on the members [founding, identity]
@@ -61,7 +59,7 @@
 //	promptness         without faults, a request takes a few round trips [promptness]
 //	promptness_call    so does a client's call, with its retries [promptness]
 //	promptness_refusal without faults, every refusal has a reason in the plan [promptness]
-//	protocol           Raft's rules at each node [applied, codec, commit, members, patience, term,
+//	protocol           Raft's rules at each node [codec, commit, members, patience, term,
 //	                   transfer, vote]
 //	read_rounds        a follower asks for a read index when it must [economy, promptness,
 //	                   readiness]

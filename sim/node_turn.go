@@ -122,7 +122,7 @@ func (p *process) step(events []cluster.Event) bool {
 	w.efficiency.checkStep(p, events, &effects.Node)
 	w.replacements.checkStep(p, events, &effects.Node)
 	w.protocol.checkStep(p, events, &effects.Node)
-	p.checkChoices(events, &effects.Node)
+	p.checkReadRounds(events, &effects.Node)
 	w.observer.observeStep(p, events, &effects.Node)
 	effects.CarryOut(p)
 	p.checkReplies(effects.Node.Replies)
