@@ -342,15 +342,15 @@ func (s *Store) publishSnapshot(w *SnapshotWriter) error {
 	if invariant.Enabled() {
 		assertNameDurable(s.fs, s.snapshotPath(w.mark))
 	}
-	if err := s.removeSnapshots(s.trackSnapshot(snapshotFile{w.mark, w.off})); err != nil {
+	if err := s.removeSnapshots(s.addSnapshot(snapshotFile{w.mark, w.off})); err != nil {
 		return s.fail(err)
 	}
 	return nil
 }
 
-// trackSnapshot adds a durable file to s.snapshots and prunes that list. It returns the names of
+// addSnapshot adds a durable file to s.snapshots and prunes that list. It returns the names of
 // the files to keep.
-func (s *Store) trackSnapshot(added snapshotFile) (keep map[string]bool) {
+func (s *Store) addSnapshot(added snapshotFile) (keep map[string]bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.snapshots = insertSnapshot(s.snapshots, added)
