@@ -248,6 +248,8 @@ func (s *Store) fsyncLog() error {
 		l.state.dropTo(min(s.droppedIndex, l.state.last.index))
 		s.droppedIndex = 0
 	}
+	invariant.Assert(l.state.base.index >= s.durableState.base.index,
+		"the entries up to %d stay dropped (%d)", s.durableState.base.index, l.state.base.index)
 	s.durableState = l.state
 	s.durableEnd = segmentLink{l.current.seq, l.durable}
 	s.stats.Syncs++
