@@ -109,9 +109,10 @@ func (w *watchDispatcher) run(ctx context.Context, stopping <-chan struct{}) {
 		case <-stopping:
 			return
 		case <-progress.C:
-			w.mu.Lock()
-			w.hub.Remind()
-			w.mu.Unlock()
+			w.updateHub(func(h *watch.Hub) bool {
+				h.Remind()
+				return false
+			})
 		case <-w.wake:
 		}
 		for w.step() && ctx.Err() == nil {
@@ -262,9 +263,8 @@ func (w *watcher) Close() {
 // new work, and the dispatcher's goroutine is woken.
 func (w *watchDispatcher) updateHub(update func(*watch.Hub) (step bool)) {
 	w.mu.Lock()
-	step := update(w.hub)
-	w.mu.Unlock()
-	if step {
+	defer w.mu.Unlock()
+	if update(w.hub) {
 		w.signal()
 	}
 }

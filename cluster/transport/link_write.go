@@ -38,7 +38,6 @@ func (l *link) writeLoop(ctx context.Context, s stream) (err error) {
 	}
 	direct, _ := s.(*directStream)
 	l.setDirect(direct)
-	defer l.setDirect(nil)
 	send := func(frames []byte) error { return s.SendMsg(&packet{frames}) }
 	for err == nil {
 		select {
@@ -55,6 +54,7 @@ func (l *link) writeLoop(ctx context.Context, s stream) (err error) {
 			l.sendMu.Unlock()
 		}
 	}
+	l.setDirect(nil) // not deferred: after a panic it would wait for sendMu, and hide the panic
 	return err
 }
 
