@@ -220,7 +220,8 @@ func describeTime(h *history.History, operations []int32) string {
 			last = max(last, o.Return)
 		}
 	}
-	return fmt.Sprintf("at %.3f s, ", time.Duration(last).Seconds())
+	roundedUp := time.Duration(last).Truncate(time.Millisecond) + time.Millisecond
+	return fmt.Sprintf("at %.3f s, ", roundedUp.Seconds())
 }
 
 func undecidedReason(v *verdict.Result) string {

@@ -190,3 +190,15 @@ func TestARaceWithinTheLibraryIsItsDefect(t *testing.T) {
 	require.Contains(t, classifyCrash(report(library), nil), "a defect of the library")
 	require.Equal(t, "data race: the race detector reported one", classifyCrash(report(ours), nil))
 }
+
+func TestTheExcerptEndsAtTheViolation(t *testing.T) {
+	log := []string{
+		`1.0 n1  level=WARN msg="request failed"`,
+		`2.0 n1  level=INFO msg="snapshot written"`,
+		`3.0 === n1 stalls in its event loop for 2s`,
+		`4.0 n2  level=INFO msg="leader elected"`,
+		`5.0 === FAILED linearizability: a stale read`,
+		`6.0 n3  level=WARN msg="leader lost"`,
+	}
+	assert.Equal(t, log[2:5], lastRelevantLines(strings.Join(log, "\n")))
+}

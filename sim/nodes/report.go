@@ -159,8 +159,9 @@ func firstStack(stderr string) []string {
 	return lines[:min(len(lines), stackLinesMax)]
 }
 
-// routineLine matches the lines of the merged log that are neither warnings nor faults.
-var routineLine = regexp.MustCompile(`\b(INFO|DEBUG)\b|^$`)
+// routineLine matches the lines of the merged log that are neither warnings nor faults, and
+// those about single requests, which the workloads provoke all the time.
+var routineLine = regexp.MustCompile(`\b(INFO|DEBUG)\b|msg="request (failed|denied)"|^$`)
 
 // lastLine matches the line of the merged log after which nothing explains a failure: its first
 // mention, or the end of the run.
