@@ -61,7 +61,8 @@ func newSimulation(s *setup) (*simulation, error) {
 }
 
 func (s *simulation) noteProgress(p run.Progress) {
-	s.inFaults.Store(p.Phase == "faults")
+	// The phase outlasts the plan while a fault waits for the cluster to recover.
+	s.inFaults.Store(p.Phase == "faults" && p.After < p.Of)
 	s.log.noteProgress(p)
 }
 
