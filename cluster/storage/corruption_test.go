@@ -81,11 +81,13 @@ func TestLastFiveBytesLost(t *testing.T) {
 	}
 }
 
-func TestATornTailIncludesItsEntireFrameHeader(t *testing.T) {
-	fsys, name, off := writeLog(t, largeSegmentOptions())
-	edit(t, fsys, name, func(b []byte) []byte { return b[:off[8]+frameHeaderBytes] })
-	_, r := start(t, fsys, largeSegmentOptions())
-	require.EqualValues(t, frameHeaderBytes, r.TailCutBytes)
+func TestATornTailIncludesAllOfItsFrame(t *testing.T) {
+	for _, kept := range []int64{frameHeaderBytes, frameHeaderBytes + 3*frameAlign} {
+		fsys, name, off := writeLog(t, largeSegmentOptions())
+		edit(t, fsys, name, func(b []byte) []byte { return b[:off[8]+kept] })
+		_, r := start(t, fsys, largeSegmentOptions())
+		require.Equal(t, kept, r.TailCutBytes)
+	}
 }
 
 func TestDamageBelowTheDurableOffsetIsCorruption(t *testing.T) {

@@ -135,7 +135,7 @@ func (s *segmentScanner) checkTail(t *tornTail, reason string) error {
 			continue
 		}
 		if s.seg.flags&segmentRecycled == 0 {
-			remainsEnd = off + frameAlign
+			remainsEnd = max(remainsEnd, off+frameAlign)
 		}
 		h, bad := decodeFrameHeader(b, s.seg.seed, off, s.buffer.size-off)
 		if bad != "" && bad != reasonTooLong {
