@@ -51,6 +51,10 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 		}
 		return ""
 	}
+	if n := len(b.Changes); n > 0 && b.Changes[n-1].ModRevision > b.Revision {
+		return fmt.Sprintf("a part of revision %d comes, and nothing says that it continues",
+			b.Changes[n-1].ModRevision)
+	}
 	if want := c.nextExpected(b.Revision); want != nil {
 		return fmt.Sprintf("everything up to revision %d is there, but not %s of revision %d",
 			b.Revision, want.Key, c.next)
