@@ -149,9 +149,9 @@ chaos-canary: build ## plant known bugs, and verify that chaos finds each one (m
 	@$(GO) test -c -o bin/chaos-canary ./chaos/canary
 	@TEST_BINARY="$(CURDIR)/bin/lockstep" bin/chaos-canary -test.v -test.run Planted -all $(ARGS)
 
-# ARGS="-list kv" lists the statements that did not run, with the reasons.
+# ARGS="-list kv" lists the statements that did not run.
 sim-cover: ## measure how much of the node's code the simulator runs
-	@$(GO) run ./internal/devtools/simcover $(ARGS)
+	@scripts/sim-cover.sh $(ARGS)
 
 cover: ## measure how much of the code the quick Go tests run
 	@mkdir -p bin
