@@ -1,10 +1,10 @@
 # With the bug election-timeout-not-random of sim/bugs (all followers wait equally long before they campaign)
-# this run fails the check "liveness".
+# this run fails the check "service".
 version: 1
 seed: 209
 profile: standard
 nodes: 2
-safety: 0s
+safety: 15s
 liveness: 60s
 node:
   tick: 100ms

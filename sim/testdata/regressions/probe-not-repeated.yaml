@@ -1,10 +1,10 @@
 # With the bug probe-not-repeated of sim/bugs (a lost probe is not sent again)
-# this run fails the check "liveness".
+# this run fails the check "service".
 version: 1
 seed: 3
 profile: standard
 nodes: 3
-safety: 1.819s
+safety: 15s
 liveness: 60s
 node:
   tick: 100ms
