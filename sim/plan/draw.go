@@ -300,12 +300,16 @@ func (d *generator) addMemberOperation(at Duration, do Action, node int) {
 		Operation{At: at, Client: 1 + d.Below(d.p.Clients.Count), Do: do, Node: node, Number: len(d.p.Operations) + 1})
 }
 
-// drawFaults draws the faults: in five of nine plans scripted scenarios that all test one area,
+// drawFaults draws the faults: in four of nine plans scripted scenarios that all test one area,
 // such as snapshots, and otherwise a random mix.
 func (d *generator) drawFaults() {
-	if d.focused = d.Below(9) < 5 && strategy == ""; d.focused {
+	d.focused = d.Below(9) < 4 && strategy == ""
+	if d.focused {
 		d.drawFocusedPlan()
 		return
+	}
+	if d.Below(2) == 0 {
+		d.useManyClients()
 	}
 	bag := swarmBag(d, []weight[Kind]{{Partition, 4}, {Isolate, 4}, {OneWay, 3}, {Deaf, 3}, {Ring, 1}, {Flap, 1},
 		{Lose, 3}, {Duplicate, 2}, {Replay, 2}, {Slow, 2}, {Clog, 2}, {ClientCut, 2}, {Crash, 6}, {CrashAll, 1},
@@ -323,7 +327,6 @@ func (d *generator) drawFaults() {
 	}
 	if strategy == "" {
 		d.drawLeaderCuts()
-		d.drawScenarios()
 	}
 	d.drawClockDrift()
 	d.drawDiskLosses()

@@ -152,3 +152,11 @@ func (d *generator) drawKnobs() {
 		n.RequestKeyTime = pick(s, 100*milli, second, 3*second)
 	}
 }
+
+// drawInflightBytes sometimes limits replication to a follower by bytes in flight instead of by the
+// number of messages.
+func (d *generator) drawInflightBytes() {
+	if n := &d.p.Node; d.Below(8) == 0 {
+		n.MessageBytes, n.Inflight, n.InflightBytes = 300, 8, pick(d, 300, 1000)
+	}
+}

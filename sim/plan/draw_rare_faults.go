@@ -100,3 +100,18 @@ func (d *generator) rollingUpgrade() {
 		d.p.Faults = append(d.p.Faults, Fault{At: at, For: 20 * second, Do: Rolling})
 	}
 }
+
+// drawClockDrift gives each clock its own rate, or makes all clocks fast. A fault that slows one
+// clock then moves it far from the others.
+func (d *generator) drawClockDrift() {
+	if d.Below(6) > 0 && (!d.p.Node.LeaseReads || d.Below(2) == 0) {
+		return
+	}
+	least := pick(d, -60_000, 60_000)
+	for n := 1; n <= d.p.Nodes; n++ {
+		d.addFault(Fault{
+			At: 0, For: d.p.Safety, Do: Drift, Node: Number(n),
+			PPM: pick(d, least, 60_000, max(least, -20_000), max(least, 20_000)),
+		})
+	}
+}

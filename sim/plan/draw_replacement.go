@@ -106,6 +106,8 @@ func (d *generator) addLoss(at Duration, node int) {
 	case 3, 4:
 		back := d.duration(at, during()+4*election)
 		add(Fault{At: back, For: d.duration(0, election), Do: OldDirectory, Node: f.Node})
+	case 5, 6: // after the replacement, the old directory returns or the new one is lost too
+		add(Fault{At: during() + 5*election, Do: pick(d, OldDirectory, OldDirectory, Wipe), Node: f.Node})
 	}
 }
 

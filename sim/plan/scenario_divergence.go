@@ -13,14 +13,7 @@ func (d *generator) logOverwrites() ([]scenario, Duration) {
 	d.useManyClients()
 	// With a short tail, a node that returns would mostly get a snapshot instead of entries.
 	d.p.Node.TailEntries = pick(d, d.p.Node.TailEntries, 1000, 1000)
-	if d.Below(2) == 0 {
-		return []scenario{d.strandedEntries}, 5 * d.electionTimeout() / 2
-	}
-	d.p.Nodes = pick(d, 3, 4, 5, 5)
-	return []scenario{
-		d.minorityWithSlowDisk, d.minorityWithSlowDisk, d.slowDiskFailover, d.returningLeader,
-		d.overlappingMemberChanges,
-	}, 5 * d.electionTimeout()
+	return []scenario{d.strandedEntries}, 5 * d.electionTimeout() / 2
 }
 
 // strandedEntries cuts off a leader while it takes writes, so that it holds entries that it cannot

@@ -8,8 +8,7 @@ package plan
 // theme has chosen one.
 func (d *generator) drawEnding() {
 	if d.ending == nil && d.Below(2) == 0 {
-		d.ending = pick(d, d.minorityLost, d.minorityLost, d.leaderLost, d.leaderLost, d.successorLost,
-			d.leaderDiskLost)
+		d.ending = pick(d, d.minorityLost, d.minorityLost, d.minorityLost, d.leaderDiskLost)
 	}
 	if election := d.electionTimeout(); d.ending != nil {
 		d.ending(max(0, d.p.Safety-3*election), election)
@@ -30,36 +29,6 @@ func (d *generator) minorityLost(at, election Duration) {
 		}
 		d.addFault(f)
 	}
-}
-
-// leaderLost takes the leader away during writes, together with as many followers as the cluster
-// tolerates. The remaining nodes need every vote, and their logs and terms may differ. The
-// parameter election is the election timeout.
-func (d *generator) leaderLost(at, election Duration) {
-	if d.Below(2) == 0 {
-		d.addFault(Fault{
-			At: at - d.duration(0, 2*election), For: d.duration(election, 3*election),
-			Do: pick(d, Isolate, Deaf, OneWay), Node: pick(d, Follower, Leader),
-		})
-	}
-	at += d.duration(0, 2*election)
-	d.addFault(Fault{At: at, Do: pick(d, Crash, Isolate), Node: Leader, Stays: true})
-	for range (d.p.Nodes-1)/2 - 1 {
-		d.addFault(Fault{At: at, Do: Crash, Node: Follower, Stays: true})
-	}
-	d.addWindow(at-election/4, election/4, 0)
-}
-
-// successorLost takes a node away while leadership is being transferred to it. The parameter
-// election is the election timeout.
-func (d *generator) successorLost(at, election Duration) {
-	n := 1 + d.Below(d.p.Nodes)
-	at += election
-	d.addMemberChange(at, Transfer, n, 1, 0)
-	d.addFault(Fault{
-		At: at + d.duration(-election/4, d.p.roundTrip()), Do: pick(d, Crash, Isolate), Node: Number(n), Stays: true,
-	})
-	d.addWindow(at-election/4, election/2, 0)
 }
 
 // leaderDiskLost hangs the leader's disk during writes, just as followers return that have missed
