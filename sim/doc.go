@@ -26,7 +26,8 @@
 //   - fault_*: the fault injector, the faults, and the budget for permanent damage.
 //   - check_*: the checkers, one file for each group of guarantees.
 //
-// The checkers compare the nodes with the reference models in sim/internal.
+// The checkers compare the nodes with the reference models in sim/internal. What concerns only
+// one node is asserted in that node's code (package invariant), and fails a run as a panic.
 //
 // # Checks
 //
