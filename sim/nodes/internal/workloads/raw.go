@@ -39,7 +39,7 @@ func (c *Clients) runRaw(ctx context.Context) {
 		for pause(ctx, 400*time.Millisecond) {
 			call, cancel := c.call(ctx)
 			c.checkError("plain gRPC", pick(c.usePipeline, c.usePipeline, c.callUnknownMethods, c.callUnknownMethods,
-				c.sendMalformed, c.openSocket, c.openSocket, c.exchangeLargeValues)(call, conn))
+				c.sendMalformed, c.openSocket, c.openSocket, c.exchangeLargeValues, c.renewUnknownLease)(call, conn))
 			cancel()
 		}
 		if i == 0 {
@@ -78,6 +78,23 @@ func (c *Clients) usePipeline(ctx context.Context, conn *grpc.ClientConn) error 
 			}
 			delete(open, r.Id)
 		}
+	}
+	return err
+}
+
+// renewUnknownLease uses the stream of keep-alives, which the Go client does not.
+func (c *Clients) renewUnknownLease(ctx context.Context, conn *grpc.ClientConn) error {
+	stream, err := kvpb.NewLeaseClient(conn).KeepAlive(ctx)
+	if err != nil {
+		return err
+	}
+	q := &kvpb.KeepAliveRequest{Id: rand.Uint64(), Lease: uint64(rand.Int64())}
+	if err := stream.Send(q); err != nil {
+		return err
+	}
+	r, err := stream.Recv()
+	if err == nil && (r.Id != q.Id || r.Code == 0) {
+		c.failf("responses", "the keep-alive %v of an unknown lease got %v", q, r)
 	}
 	return err
 }
