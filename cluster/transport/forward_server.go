@@ -36,8 +36,8 @@ func (a *Answers) wake() {
 // admit returns the newly forwarded calls that the stream's limit allows, and refuses the others.
 func (a *Answers) admit(calls []Call) []Call {
 	a.mu.Lock()
+	defer a.mu.Unlock()
 	admitted := a.queue.Admit(calls)
-	a.mu.Unlock()
 	if len(admitted) < len(calls) {
 		a.wake()
 	}

@@ -171,11 +171,11 @@ func (b *responseBatch) send() error {
 	p.s.Metrics.Inflight[service.OverPipeline].Sub(float64(count))
 	p.hold.Add(int64(-count * operationBytes))
 	p.mu.Lock()
+	defer p.mu.Unlock() // after a panic, pipeline.close needs the lock
 	p.operations -= count
 	p.bytes -= b.bytes
 	p.accepted -= b.accepted
 	p.addBacklog(-b.keyBytes)
-	p.mu.Unlock()
 	signal(p.capacityFreed)
 	b.accepted, b.bytes, b.keyBytes, b.sent = 0, 0, 0, 0
 	return err
