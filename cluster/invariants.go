@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
@@ -58,7 +59,9 @@ func (n *Node) assertStep(events []Event) {
 	invariant.Equal(q.Proposals+q.Reads+q.Transfers+len(e.Replies), requests, "each request is held or answered")
 	invariant.Equal(n.leaderLease.clockFresh, tick, "the leader lease trusts only a time from this Step")
 	invariant.Equal(e.Machine != nil, n.machine != b.machine, "the driver learns of a new machine")
-	invariant.Assert(n.role == b.role || e.Role != nil && *e.Role == n.role, "the driver learns of a new role")
+	if n.role != b.role {
+		invariant.Equal(*cmp.Or(e.Role, &b.role), n.role, "the driver learns of a new role")
+	}
 	n.assertRole()
 	n.assertAppends()
 	n.assertRequests()
@@ -70,20 +73,25 @@ func (n *Node) assertStep(events []Event) {
 }
 
 func (n *Node) assertRole() {
-	l, s := &n.leaderLease, &n.snapshots
+	l, s, t := &n.leaderLease, &n.snapshots, &n.transfer
 	invariant.Equal(n.role.Term, n.term, "the role is that of the current term")
 	if n.role.State != Leader {
 		invariant.Equal(len(n.proposals.queue), 0, "only a leader queues commands")
-		invariant.Equal(len(s.laggards)+len(s.installers)+len(n.replacements.applicants)+len(n.replacements.heardAt), 0,
-			"only a leader tracks followers and applicants")
-		invariant.Assert(n.health.timedIndex == 0 && n.health.commits.count == 0, "only a leader times commits")
+		invariant.Equal(len(s.laggards)+len(s.installers), 0, "only a leader tracks who catches up from a snapshot")
+		invariant.Equal(len(n.replacements.applicants)+len(n.replacements.heardAt), 0, "only a leader replaces nodes")
+		invariant.Equal(n.health.timedIndex, 0, "only a leader times a commit")
+		invariant.Equal(n.health.commits.count, 0, "only a leader keeps the times of commits")
+		invariant.Equal(l.until, 0, "only a leader has a leader lease")
+		transferring := t.active || t.waiting
+		invariant.Assert(!transferring || n.role.Leader == 0, "a transfer ends once node %d leads", n.role.Leader)
+	} else if l.until != 0 {
+		invariant.Assert(n.config.LeaseReads, "a leader lease (until %d) needs LeaseReads", l.until)
+		invariant.Assert(l.disabledTerm != n.term && !t.active, "a transfer ends the leader lease of term %d", n.term)
+		left, most := l.until-n.clock.now, n.config.leaderLeaseNanos()
+		invariant.Assert(left <= most, "a leader lease lasts at most %d ns, not %d", most, left)
 	}
-	mayHoldLease := n.config.LeaseReads && n.role.State == Leader && l.disabledTerm != n.term && !n.transfer.active
-	invariant.Assert(l.until == 0 || mayHoldLease && l.until <= n.clock.now+n.config.leaderLeaseNanos(),
-		"a leader lease (until %d, now %d) is bounded, and ends with leadership or a transfer", l.until, n.clock.now)
-	invariant.Assert(n.role.State == Leader || n.role.Leader == 0 || !n.transfer.active && !n.transfer.waiting,
-		"a transfer ends once node %d leads", n.role.Leader)
-	invariant.Assert(n.timeoutNow == nil || n.applies.blocked, "an offer of leadership waits only for blocked entries")
+	invariant.Assert(n.timeoutNow == nil || n.applies.blocked,
+		"the MsgTimeoutNow from node %d waits only for blocked entries", n.timeoutNow.GetFrom())
 }
 
 func (n *Node) assertAppends() {
@@ -95,27 +103,36 @@ func (n *Node) assertAppends() {
 		invariant.Equal(c.lastDurable, c.lastCached(), "without a pending append, all entries are durable")
 		invariant.Equal(c.hardState, a.written, "without a pending append, the hard state is durable")
 	}
-	progressed := a.lastID-uint64(len(a.pending)) > b.persisted || b.appends == 0 && len(a.pending) > 0
-	invariant.Assert(progressed && a.since >= b.ticks || !progressed && a.since == b.appendsSince,
-		"the disk's timer (tick %d) restarts exactly if the oldest append changes (%t)", a.since, progressed)
+	wasIdle, persisted := b.appends == 0 && len(a.pending) > 0, a.lastID-uint64(len(a.pending))
+	if wasIdle || persisted > b.persisted {
+		invariant.Assert(a.since >= b.ticks, "the disk's timer (%d) restarts with progress (tick %d)", a.since, b.ticks)
+	} else {
+		invariant.Equal(a.since, b.appendsSince, "the disk's timer runs while the oldest append stays the same")
+	}
 }
 
 func (n *Node) assertRequests() {
 	p, r := &n.proposals, &n.reads
-	invariant.Assert(len(p.inflight) <= n.config.AppendsInflightMax && r.count() <= n.config.PendingMax &&
-		p.open+len(p.queue)-n.config.PendingMax <= n.config.PendingMax/4,
-		"%d batches, %d reads and %d writes are within their bounds", len(p.inflight), r.count(), p.open+len(p.queue))
-	invariant.Assert(len(p.canceled)+len(p.encoded) == 0 && n.snapshots.staged == nil &&
-		cap(p.encoded) <= n.knobs.EncodeBufferBytes.Or(encodedKeptMax), "a Step releases its temporary state")
+	writes, most := p.open+len(p.queue), n.config.PendingMax
+	invariant.Assert(writes-most <= most/4, "%d writes exceed the limit of %d by at most a quarter", writes, most)
+	invariant.Assert(r.count() <= most, "%d reads are within the limit of %d", r.count(), most)
+	invariant.Equal(len(p.canceled), 0, "a Step handles all its cancellations")
+	invariant.Equal(len(p.encoded), 0, "a Step empties the buffer for encoding")
+	invariant.Equal(n.snapshots.staged, nil, "a Step accepts or drops a received snapshot")
+	kept := n.knobs.EncodeBufferBytes.Or(encodedKeptMax)
+	invariant.Assert(cap(p.encoded) <= kept, "a Step keeps a buffer of at most %d bytes, not %d", kept, cap(p.encoded))
 	if p.open == 0 {
 		invariant.Equal(len(p.pending)+len(p.batches), 0, "answered commands and their batches are dropped")
 	} else {
-		invariant.Assert(len(p.batches) > 0 && p.batches[0].term >= n.applies.term &&
-			p.batches[len(p.batches)-1].last == p.next-1, "%d open commands are in batches that may commit", p.open)
+		invariant.Assert(len(p.batches) > 0, "the %d open commands are in batches", p.open)
+		first, last := p.batches[0], p.batches[len(p.batches)-1]
+		invariant.Assert(first.term >= n.applies.term, "applying term %d settles term %d", n.applies.term, first.term)
+		invariant.Equal(last.last, p.next-1, "the last batch ends with the last proposed command")
 	}
+	caughtUp := n.before.applied == n.commit && n.applies.term == n.term
 	if r.round.active {
 		invariant.Equal(r.round.term, n.term, "a ReadIndex round ends with its term")
-	} else if n.effects.Role == nil && n.role.Leader != 0 && n.before.applied == n.commit && n.applies.term == n.term {
+	} else if n.effects.Role == nil && n.role.Leader != 0 && caughtUp {
 		invariant.Equal(len(r.waiting)+len(r.round.reads), 0, "a read without an index has a round to wait for")
 	}
 }
@@ -129,8 +146,8 @@ func (n *Node) assertApplied() {
 	invariant.Equal(q.term, term, "the applied term is that of the applied entry")
 	invariant.Equal(q.paused, n.machine.Applying(), "node and machine agree whether an entry is partly applied")
 	for _, read := range n.reads.ready {
-		invariant.Assert(read.index > applied && (!read.get || read.index > n.machine.AppliedForGets()),
-			"a read waits only until its index %d is applied (%d)", read.index, applied)
+		early := read.get && read.index <= n.machine.AppliedForGets()
+		invariant.Assert(read.index > applied && !early, "a read waits only for entry %d (at %d)", read.index, applied)
 	}
 	if _, etcd := n.raw.(*raft.RawNode); !etcd {
 		return // another engine may hold entries in goroutines of its own
@@ -138,8 +155,10 @@ func (n *Node) assertApplied() {
 	invariant.Assert(applied == n.commit || n.effects.More || len(n.appends.pending) > 0,
 		"the committed entries (%d, %d] wait only for the next Step or the disk", applied, n.commit)
 	if n.role.State == Leader && applied == n.log.lastCached() {
-		invariant.Assert(max(p.confChangeTerm, p.leaderCommandTerm, p.largeDelete.term) < n.term && p.open == 0,
-			"a leader that has applied its entire log (%d) waits for no entry", applied)
+		invariant.Equal(p.open, 0, "a leader that has applied its entire log has answered all commands")
+		invariant.Assert(max(p.confChangeTerm, p.leaderCommandTerm, p.largeDelete.term) < n.term,
+			"with its log applied, the leader of term %d awaits no membership change (%d), command (%d) or delete (%d)",
+			n.term, p.confChangeTerm, p.leaderCommandTerm, p.largeDelete.term)
 	}
 	if n.role.State == Leader && n.commit < n.log.lastCached() && n.clock.ticks != n.before.ticks {
 		ahead := 0
@@ -157,10 +176,10 @@ func (n *Node) assertApplied() {
 }
 
 func (n *Node) assertSnapshots(backupWanted bool) {
-	s, c, e, applied := &n.snapshots, n.log, &n.effects, n.machine.Applied()
+	s, c, e, applied, now := &n.snapshots, n.log, &n.effects, n.machine.Applied(), n.clock.ticks
 	saves, backsUp := s.saving != nil && s.saving.machine == n.machine, n.backups.machine == n.machine
 	invariant.Equal(n.machine.Frozen(), saves || backsUp, "the machine is frozen only for a snapshot or a backup")
-	invariant.Assert(saves == backsUp || n.backups.frozenLast == backsUp, "snapshots and backups take turns")
+	invariant.Assert(saves == backsUp || n.backups.frozenLast == backsUp, "frozenLast marks a backup (%t)", backsUp)
 	invariant.Assert(e.Backup == nil || backupWanted, "a backup starts in the Step that requests it")
 	invariant.Assert(c.snapshot.Index+s.since.entries <= applied,
 		"the %d entries since snapshot %d are applied (%d)", s.since.entries, c.snapshot.Index, applied)
@@ -172,16 +191,19 @@ func (n *Node) assertSnapshots(backupWanted bool) {
 		invariant.Equal(s.since.entries, applied-s.saving.mark.Index, "later entries count for the next snapshot")
 	}
 	if saves && s.saving != n.before.saving {
-		invariant.Assert(n.clock.ticks >= s.urgentRetryAt && applied > c.snapshot.Index && !c.snapshotWanted,
-			"snapshot %d follows the backoff, is newer than %d, and serves all requests", applied, c.snapshot.Index)
+		invariant.Assert(now >= s.urgentRetryAt, "a snapshot (tick %d) waits until tick %d", now, s.urgentRetryAt)
+		invariant.Assert(applied > c.snapshot.Index, "snapshot %d is newer than %d", applied, c.snapshot.Index)
+		invariant.Assert(!c.snapshotWanted, "snapshot %d meets raft's request for one", applied)
 	}
-	if s.saving == nil && n.backups.machine == nil && !n.applies.paused {
-		long := n.config.SnapshotEntries != 0 && s.since.entries >= n.config.SnapshotEntries ||
-			n.config.SnapshotBytes != 0 && s.since.bytes >= n.config.SnapshotBytes
-		due := (long || s.since.saveFailed) && n.clock.ticks >= s.retryAt ||
-			c.snapshotWanted && n.clock.ticks >= s.urgentRetryAt
-		invariant.Assert(!backupWanted && (!due || applied == c.snapshot.Index),
-			"a backup (%t) or snapshot (%t) that is due starts if the machine is free", backupWanted, due)
+	if s.saving != nil || n.backups.machine != nil || n.applies.paused {
+		return
+	}
+	invariant.Assert(!backupWanted, "a requested backup starts if the machine is free (entry %d)", applied)
+	many := n.config.SnapshotEntries != 0 && s.since.entries >= n.config.SnapshotEntries
+	large := n.config.SnapshotBytes != 0 && s.since.bytes >= n.config.SnapshotBytes
+	due := (many || large || s.since.saveFailed) && now >= s.retryAt
+	if urgent := c.snapshotWanted && now >= s.urgentRetryAt; due || urgent {
+		invariant.Equal(c.snapshot.Index, applied, "a snapshot that is due starts, unless the last one is current")
 	}
 }
 

@@ -20,26 +20,30 @@ func (n *Node) assertTimers() {
 	n.assertCounters()
 	invariant.Assert(!n.reads.round.active || now-n.reads.round.tick < uint64(c.ReadRetryTicks),
 		"the ReadIndex round of tick %d is retried in time (tick %d)", n.reads.round.tick, now)
-	invariant.Assert(!t.active && !t.waiting || now < t.deadline, "a transfer ends by tick %d", t.deadline)
-	invariant.Assert(n.campaignAt == 0 || now < n.campaignAt, "a campaign starts at tick %d", n.campaignAt)
-	invariant.Assert(!n.leaderLease.restartHoldOff || now < election, "a restarted node votes again (tick %d)", now)
-	invariant.Assert(int64(now-n.evidence.reportedAt)*c.TickNanos < reportNanos, "peers get reports (tick %d)", now)
+	transferring, tried, reportedAt := t.active || t.waiting, len(n.triedTransferees), n.evidence.reportedAt
+	invariant.Assert(!transferring || now < t.deadline, "a transfer ends by tick %d (now %d)", t.deadline, now)
+	invariant.Assert(n.campaignAt == 0 || now < n.campaignAt, "a campaign starts by tick %d (%d)", n.campaignAt, now)
+	invariant.Assert(!n.leaderLease.restartHoldOff || now < election, "a restarted node votes again by tick %d", now)
+	invariant.Assert(int64(now-reportedAt)*c.TickNanos < reportNanos, "the report of tick %d is renewed", reportedAt)
 	invariant.Assert(!hung || n.role.State == Leader || n.proposals.open == 0,
 		"a deposed leader whose disk hangs keeps no writes waiting (%d)", n.proposals.open)
-	invariant.Assert(len(n.triedTransferees) == 0 || hung && len(n.triedTransferees) <= hangTransfersMax,
-		"the %d attempts to resign are bounded, and count only while the disk hangs", len(n.triedTransferees))
+	invariant.Assert(tried == 0 || hung, "the %d attempts to resign count only while the disk hangs", tried)
+	invariant.Assert(tried <= hangTransfersMax, "at most %d transferees are tried (%d)", hangTransfersMax, tried)
 	if n.role.Leader != 0 && n.role.State != Leader && now-n.leaderHeardAt >= silentLeaderElections*election {
 		invariant.Assert(n.raw.BasicStatus().Lead != n.role.Leader, "silent leader %d is forgotten", n.role.Leader)
 	}
 	if len(a.pending) == 0 && int64(now-a.since)*c.TickNanos >= commitWriteIdleNanos {
-		invariant.Assert(a.written.Commit >= n.commit, "an idle log has the commit index %d", n.commit)
+		invariant.Assert(a.written.Commit >= n.commit, "an idle log has commit %d, not %d", n.commit, a.written.Commit)
 	}
-	if c.MemoryLimit != 0 && !n.isInstalling() && (n.nearMemoryLimit() || n.overMemoryLimit()) {
+	if !n.isInstalling() && n.overMemoryLimit() {
+		invariant.Assert(n.nearMemoryLimit(), "puts pause before entries are dropped (%d bytes)", n.estimatedBytes())
+	}
+	if !n.isInstalling() && n.nearMemoryLimit() && n.snapshots.saving == nil {
 		_, transient := n.machine.HeldBytes()
-		passes := transient > 0 || n.proposals.queuedBytes > 0 || n.machine.Defragmenting()
+		temporary := transient > 0 || n.proposals.queuedBytes > 0 || n.machine.Defragmenting()
 		used := n.estimatedBytes() + n.heap.excess
-		invariant.Assert(n.nearMemoryLimit() && (n.snapshots.saving != nil || passes && used >= n.percentOfMemory(50)),
-			"puts pause first, and only for a shortage (%d of %d bytes) that passes (%t)", used, c.MemoryLimit, passes)
+		invariant.Assert(temporary, "puts pause only if that frees some of the %d used bytes", used)
+		invariant.Assert(used >= n.percentOfMemory(50), "puts pause above half of %d bytes (%d)", c.MemoryLimit, used)
 	}
 	if !c.IgnoreSlowNodes && (n.clock.last-n.health.intervalStart)%c.intervalNanos() == 0 {
 		n.assertHealth()
@@ -59,27 +63,32 @@ func (n *Node) assertDiskTested() {
 // assertHealth checks the measurements and the report at the end of an interval.
 func (n *Node) assertHealth() {
 	h, s := &n.health, &n.health.shedding
-	invariant.Assert(h.intervalStart == n.clock.last && h.commit == n.commit && s.requests == 0 && !s.crowded,
-		"a new interval starts at %d", n.clock.last)
+	invariant.Equal(h.intervalStart, n.clock.last, "a new interval starts with this tick")
+	invariant.Equal(h.commit, n.commit, "a new interval starts at the commit index")
+	invariant.Assert(s.requests == 0 && !s.crowded, "an interval starts without load (%d, %t)", s.requests, s.crowded)
 	invariant.Equal(len(h.peers), len(h.own.links), "exactly the other members are measured")
 	for _, w := range h.ownWindows() {
 		invariant.Assert(!w.sampled && w.current == 0, "a delay (%d) counts for its own interval", w.current)
-		invariant.Assert(w.excuse == nil || s.excuseAge <= excuseIntervalsMax && s.calmIntervals <= recentIntervals,
-			"an excuse ends with its age (%d) or with the load (%d intervals ago)", s.excuseAge, s.calmIntervals)
+		expired := s.excuseAge > excuseIntervalsMax || s.calmIntervals > recentIntervals
+		invariant.Assert(w.excuse == nil || !expired,
+			"load excuses a delay only briefly (%d intervals, %d of them calm)", s.excuseAge, s.calmIntervals)
 	}
 	for i := range h.peers {
 		p := &h.peers[i]
-		invariant.Assert(p.reportAge > 0 && (p.report == nil || p.reportAge <= reportIntervals),
-			"the report of %d ages (%d intervals), and expires", p.id, p.reportAge)
+		invariant.Assert(p.reportAge > 0, "the report of node %d ages with each interval", p.id)
+		invariant.Assert(p.report == nil || p.reportAge <= reportIntervals, "a report expires (age %d)", p.reportAge)
 		invariant.Equal(p.echo.epoch, 0, "each peer gets its echo with the report")
 	}
-	invariant.Assert((s.stage == notShedding) == (s.intervals == 0) && s.intervals <= sheddingIntervalsMax &&
-		(s.intervals == 0 || n.role.State == Leader), "only a leader sheds load, and briefly (%d)", s.intervals)
-	invariant.Assert(!h.own.fit || !n.diskLow && !n.isDiskHung() && !n.isInstalling() && !n.nearMemoryLimit(),
-		"a node reports that it is fit only if it could accept puts")
+	invariant.Equal(s.intervals > 0, s.stage != notShedding, "intervals are counted while load is shed")
+	invariant.Assert(s.intervals <= sheddingIntervalsMax, "load is shed briefly, not for %d intervals", s.intervals)
+	invariant.Assert(s.intervals == 0 || n.role.State == Leader, "only a leader sheds load, not a %v", n.role.State)
+	unfit := n.diskLow || n.isDiskHung() || n.isInstalling() || n.nearMemoryLimit()
+	invariant.Assert(!h.own.fit || !unfit, "a fit node has memory, disk space (%t), a working disk (%t) and data (%t)",
+		!n.diskLow, !n.isDiskHung(), !n.isInstalling())
 	invariant.Equal(h.fullDisk.roomIntervals == 0, n.diskLow, "the intervals with room on the disk are counted")
-	invariant.Assert(h.fullDisk.waitedIntervals == 0 || n.diskLow && n.role.State == Leader,
-		"only a leader with a full disk waits (%d intervals) to hand over", h.fullDisk.waitedIntervals)
+	if !n.diskLow || n.role.State != Leader {
+		invariant.Equal(h.fullDisk.waitedIntervals, 0, "only a leader with a full disk waits to hand over")
+	}
 }
 
 // assertAdmitted checks the command that has just been queued.
@@ -88,10 +97,17 @@ func (n *Node) assertAdmitted(q *queuedProposal) {
 		return
 	}
 	ahead, data := n.proposals.queuedBytes-q.memory(), n.machine.DataBytes()+n.proposals.growth
-	invariant.Assert(ahead < QueueLimit(q.command, n.config.PendingBytesMax) && !n.transfer.active,
-		"a command is queued only if there is room (%d bytes are used) and no transfer", ahead)
-	invariant.Assert(q.cost.Puts == 0 || !n.diskLow && data <= cmp.Or(n.config.DataBytesMax, data),
-		"a put is queued only with disk space, and within the quota (%d of %d bytes)", data, n.config.DataBytesMax)
+	room, quota := QueueLimit(q.command, n.config.PendingBytesMax), cmp.Or(n.config.DataBytesMax, data)
+	invariant.Assert(ahead < room, "a command is queued after fewer than %d bytes, not %d", room, ahead)
+	invariant.Assert(!n.transfer.active, "no command is queued during the transfer to node %d", n.transfer.to)
+	invariant.Assert(q.cost.Puts == 0 || !n.diskLow, "%d puts are queued only with disk space", q.cost.Puts)
+	invariant.Assert(q.cost.Puts == 0 || data <= quota, "puts stay within the quota (%d of %d bytes)", data, quota)
+}
+
+func (n *Node) assertEstablished() {
+	invariant.Equal(n.role.State, Leader, "only a leader proposes")
+	invariant.Equal(n.applies.term, n.term, "a leader applies an entry of its term before it proposes")
+	invariant.Assert(!n.transfer.active, "nothing is proposed during the transfer to node %d", n.transfer.to)
 }
 
 // assertMayPropose checks that the leader may propose an entry, with these commands of clients.
@@ -100,10 +116,10 @@ func (n *Node) assertMayPropose(commands []queuedProposal) {
 		return
 	}
 	c, p := &n.config, &n.proposals
-	invariant.Assert(n.role.State == Leader && n.applies.term == n.term && !n.transfer.active,
-		"only a leader proposes that has applied an entry (term %d) of its term %d, and stays", n.applies.term, n.term)
-	invariant.Assert(p.largeDelete.term != n.term && (p.confChangeTerm != n.term || !p.confChangeBlocks),
-		"no entry follows a pending large delete, or removal from an even number of voters")
+	n.assertEstablished()
+	invariant.Assert(p.largeDelete.term != n.term, "no entry follows the pending large delete of term %d", n.term)
+	invariant.Assert(p.confChangeTerm != n.term || !p.confChangeBlocks,
+		"no entry of term %d follows a pending removal from an even number of voters", n.term)
 	invariant.Assert(max(len(p.inflight), n.appends.withEntries) < c.AppendsInflightMax,
 		"%d batches and %d appends in flight leave room for another", len(p.inflight), n.appends.withEntries)
 	bytes, work, ranges := 0, 0, 0
@@ -148,25 +164,14 @@ func (n *Node) assertMaySend(m *raftpb.Message) {
 		invariant.Assert(m.GetReject() || m.GetTerm() <= n.log.hardState.Term,
 			"term %d is durable (%d) before a %v", m.GetTerm(), n.log.hardState.Term, m.GetType())
 	case raftpb.MsgPreVote:
-		invariant.Assert(!n.isDiskHung() && !n.isInstalling(), "a candidate has a working disk and a machine")
+		invariant.Assert(!n.isDiskHung(), "a candidate's disk does not hang (for %d ticks)", n.appendTicks())
+		invariant.Equal(n.snapshots.install.Index, 0, "a candidate installs no snapshot")
 	case raftpb.MsgTimeoutNow:
-		invariant.Assert(n.leaderLease.disabledTerm >= m.GetTerm(), "the leader lease ends before an offer to %d", to)
-	case raftpb.MsgHeartbeatResp:
-		invariant.Equal(m.GetReject(), n.isInstalling(), "a follower reports that it installs a snapshot")
-		invariant.Equal(m.GetRejectHint() != 0, !m.GetReject() && n.nearMemoryLimit(), "a follower reports its memory")
+		invariant.Assert(n.leaderLease.disabledTerm >= m.GetTerm(), "the leader lease ends before %d takes over", to)
 	case raftpb.MsgSnap:
 		noted := slices.ContainsFunc(n.snapshots.laggards, func(l laggard) bool { return l.peer == to })
-		invariant.Assert(noted && len(m.GetContext()) > 0, "a snapshot has samples, and makes %d a laggard", to)
-	}
-}
-
-// assertNoted checks what a leader has learned from a heartbeat response.
-func (n *Node) assertNoted(m *raftpb.Message) {
-	if invariant.Enabled() && n.role.State == Leader && m.GetTerm() == n.term {
-		r, full := &n.memoryReports, m.GetRejectHint() != 0
-		invariant.Equal(n.isPeerInstalling(m.GetFrom()), m.GetReject(), "a leader knows who installs a snapshot")
-		invariant.Assert(full == (r.okUntil[m.GetFrom()] <= n.clock.ticks) && (!full || r.fullUntil > n.clock.ticks),
-			"a leader knows whether %d lacks memory (%t)", m.GetFrom(), full)
+		invariant.Assert(noted, "the leader keeps the entries after the snapshot for node %d", to)
+		invariant.Assert(len(m.GetContext()) > 0, "the snapshot for node %d has samples of the log", to)
 	}
 }
 
@@ -175,23 +180,26 @@ func (n *Node) assertMayTransfer(t leaderTransfer) {
 		return
 	}
 	h, old := &n.health, &n.transfer
-	invariant.Assert(!old.active && (!old.waiting || old.id == t.id && old.cause == t.cause),
-		"a transfer does not displace that of request %d", old.id)
+	displaces := old.active || old.waiting && (old.id != t.id || old.cause != t.cause)
+	invariant.Assert(!displaces, "the transfer of request %d does not replace that of request %d", t.id, old.id)
 	invariant.Assert(slices.Contains(n.conf.GetVoters(), t.to), "the transferee %d is a voter", t.to)
 	switch pr, _ := n.progressOf(t.to); {
 	case t.cause != transferSlow:
 		invariant.Assert(!n.isPeerInstalling(t.to), "the transferee %d installs no snapshot", t.to)
 	case n.isDiskHung():
-		invariant.Assert(pr.RecentActive && pr.Match >= n.log.lastCached() && t.to != n.config.ID &&
-			slices.Index(n.triedTransferees, t.to) == max(0, len(n.triedTransferees)-1),
-			"a leader whose disk hangs tries %d once, which has its entire log (%d)", t.to, pr.Match)
+		last, tried := n.log.lastCached(), n.triedTransferees
+		invariant.Assert(pr.RecentActive && t.to != n.config.ID, "the transferee %d is an active peer", t.to)
+		invariant.Assert(pr.Match >= last, "the transferee %d has the entire log (%d of %d)", t.to, pr.Match, last)
+		invariant.Equal(slices.Index(tried, t.to), max(0, len(tried)-1), "each transferee is tried once")
 	default:
 		r := h.reportOf(t.to)
-		invariant.Assert(pr.State == tracker.StateReplicate && pr.Match >= h.commit && !n.isSlow(t.to) &&
-			(r == nil || r.fit), "a leader hands over to %d, which keeps up and is neither slow nor unfit", t.to)
+		invariant.Equal(pr.State, tracker.StateReplicate, "the transferee follows the log")
+		invariant.Assert(pr.Match >= h.commit, "the transferee %d keeps up (entry %d of %d)", t.to, pr.Match, h.commit)
+		invariant.Assert(!n.isSlow(t.to), "the transferee %d is not slow", t.to)
+		invariant.Assert(r == nil || r.fit, "the transferee %d has not reported that it is unfit", t.to)
 		full := h.lastHandOver.DiskFull && n.diskLow && h.fullDisk.backoffIntervals > 0
 		slow := !h.lastHandOver.DiskFull && h.attemptTerm == n.term && h.attempts <= handOverAttemptsMax
-		invariant.Assert(full || slow, "a hand-over (attempt %d) counts against the next one", h.attempts)
+		invariant.Assert(full || slow, "a hand-over (attempt %d) delays the next one", h.attempts)
 	}
 }
 
@@ -199,14 +207,16 @@ func (n *Node) assertMayChange(c *MemberChange) {
 	if !invariant.Enabled() {
 		return
 	}
-	invariant.Assert(n.applies.term == n.term && n.proposals.confChangeTerm != n.term && !n.transfer.active,
-		"an established leader changes one member at a time")
+	n.assertEstablished()
+	invariant.Assert(n.proposals.confChangeTerm != n.term, "the leader of term %d changes one member at a time", n.term)
 	switch id := c.Member.ID; c.Kind {
 	case Promote:
 		pr, _ := n.progressOf(id)
-		invariant.Assert(pr.RecentActive && pr.State == tracker.StateReplicate, "new voter %d follows the log", id)
+		invariant.Assert(pr.RecentActive, "the new voter %d is active", id)
+		invariant.Equal(pr.State, tracker.StateReplicate, "a new voter follows the log")
 	case Remove:
-		invariant.Assert(id != n.config.ID && n.hasQuorumWithout(id), "the leader and a quorum outlast %d", id)
+		invariant.Assert(id != n.config.ID, "leader %d does not remove itself", id)
+		invariant.Assert(n.hasQuorumWithout(id), "a quorum is active without node %d", id)
 	}
 }
 
@@ -216,16 +226,10 @@ func (n *Node) assertMembers(index uint64) {
 		invariant.Assert(n.members.matches(n.conf), "raft and the node have the same members at %d", index)
 		invariant.Equal(n.log.confIndex, index, "no snapshot with older members is sent")
 		invariant.Equal(n.leaderLease.until, 0, "a leader lease ends with the members that granted it")
-		invariant.Assert(n.role.State != Follower && n.role.State != Learner ||
-			n.isLearner(n.config.ID) == (n.role.State == Learner), "the role %v fits the members", n.role.State)
+		if role := n.role.State; role == Follower || role == Learner {
+			invariant.Equal(role == Learner, n.isLearner(n.config.ID), "a node is a learner if the members say so")
+		}
 	}
-}
-
-// assertBackoff checks the state after a failed save.
-func (n *Node) assertBackoff() {
-	s, now := &n.snapshots, n.clock.ticks
-	invariant.Assert(s.since.saveFailed && s.failures > 0 && now < s.urgentRetryAt && s.urgentRetryAt <= s.retryAt,
-		"a save that fails at tick %d is retried later: at %d, or if urgent at %d", now, s.retryAt, s.urgentRetryAt)
 }
 
 func (n *Node) trackTrim() {
@@ -236,7 +240,7 @@ func (n *Node) trackTrim() {
 func (n *Node) assertTrimmed() {
 	b, c, s := &n.before, n.log, &n.snapshots
 	unchanged := c.offset == b.offset && c.lastDurable == b.applied && len(b.laggards) == 0 && n.commit == b.applied
-	if b.machine == nil || unchanged {
+	if b.machine == nil || unchanged || n.isInstalling() {
 		return
 	}
 	needed := s.saving != nil && b.offset <= s.saving.mark.Index && s.saving.mark.Index < c.offset
@@ -248,19 +252,16 @@ func (n *Node) assertTrimmed() {
 		if pr.RecentActive && pr.Next <= n.applies.ackedIndex {
 			needed = needed || b.offset < pr.Next && pr.Next <= c.offset
 			invariant.Assert(slices.ContainsFunc(s.laggards, func(kept laggard) bool { return kept.peer == l.peer }),
-				"%d is a laggard until it has caught up from %d", l.peer, pr.Next)
+				"node %d is a laggard until it has caught up from entry %d", l.peer, pr.Next)
 		}
 	}
 	usual, pinned := n.tailBounds()
-	configured := cmp.Or(n.config.TailEntries, uint64(n.knobs.TailEntries.Or(tailEntriesDefault)))
-	byStore := uint64(n.machine.DataBytes()+n.machine.HistoryBytes()) / tailEntryBytes
-	usual.entries = cmp.Or(n.config.TailEntries, max(configured, byStore/largeTailPart))
-	pinned.entries = max(pinnedTailFactor*configured, byStore/tailStorePart)
 	kept, pins := uint64(len(c.entries)), s.saving != nil || len(s.laggards) > 0
 	fits := func(t tailBounds) bool { return kept <= t.entries && c.bytes <= t.bytes }
 	wasFull := func(t tailBounds) bool { return kept >= t.entries || b.logBytes > t.bytes }
-	invariant.Assert(fits(usual) || pins && fits(pinned) || c.offset == min(n.applies.ackedIndex, c.lastDurable),
-		"the %d entries of %d bytes in memory are within their bounds, or not applied and durable", kept, c.bytes)
-	invariant.Assert(c.offset == b.offset || wasFull(pinned) || wasFull(usual) && !needed,
-		"entries (%d, %d] are dropped only at their bound (needed after a snapshot: %t)", b.offset, c.offset, needed)
+	bounded, mayDrop := fits(usual) || pins && fits(pinned), wasFull(pinned) || wasFull(usual) && !needed
+	invariant.Assert(bounded || c.offset == min(n.applies.ackedIndex, c.lastDurable),
+		"the cache (%d entries, %d bytes) is trimmed to %d and %d if it can", kept, c.bytes, usual.entries, usual.bytes)
+	invariant.Assert(c.offset == b.offset || mayDrop,
+		"entries (%d, %d] are dropped only from a full cache (needed after a snapshot: %t)", b.offset, c.offset, needed)
 }

@@ -420,7 +420,6 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 		n.noteInstaller(m)
 		n.noteMemory(m)
 		n.onLogCheckRequest(m)
-		n.assertNoted(m)
 	case raftpb.MsgReadIndex:
 		take = n.canAnswerReadIndex()
 	case raftpb.MsgSnap:

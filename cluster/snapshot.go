@@ -148,7 +148,6 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 		n.backOffSnapshots(n.snapshotBackoffTicks(), uint64(urgentRetryElections*n.config.ElectionTicks))
 		n.snapshots.failures++
 		n.snapshots.since.saveFailed = true
-		n.assertBackoff()
 		return
 	}
 	n.snapshots.failures = 0

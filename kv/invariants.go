@@ -29,10 +29,12 @@ func (m *Machine) assertInvariants() {
 	if !invariant.Enabled() || m.Applying() {
 		return
 	}
-	invariant.Assert(!m.revocation.active && m.preview.Load() == nil && m.txn.deferred == nil,
-		"entry %d leaves no delete in progress", m.Applied())
-	invariant.Assert(len(m.txn.ops) == 0 && m.txn.scan.view == nil && m.txn.response == nil,
-		"entry %d leaves no transaction in progress", m.Applied())
+	invariant.Assert(!m.revocation.active, "entry %d leaves no revocation in progress", m.Applied())
+	invariant.Assert(m.preview.Load() == nil, "entry %d leaves no preview for gets", m.Applied())
+	invariant.Assert(m.txn.deferred == nil, "entry %d leaves no uncommitted delete", m.Applied())
+	invariant.Assert(len(m.txn.ops) == 0, "entry %d leaves no operations (%d)", m.Applied(), len(m.txn.ops))
+	invariant.Assert(m.txn.scan.view == nil, "entry %d leaves no open view", m.Applied())
+	invariant.Assert(m.txn.response == nil, "entry %d leaves no unfinished response", m.Applied())
 	invariant.Equal(m.sessions.captured, m.Frozen(), "sessions are copied on write exactly during a snapshot")
 	invariant.Assert(m.Frozen() || m.snapshotPinnedBytes == 0, "only a snapshot pins bytes (%d)", m.snapshotPinnedBytes)
 
@@ -53,7 +55,7 @@ func (m *Machine) assertInvariants() {
 // assertApplied checks a machine that has just completed an entry.
 func (m *Machine) assertApplied() {
 	if invariant.Enabled() {
-		invariant.Equal(*m.history.applied.Load(), appliedWrites{m.history.end, m.Revision()}, "watchers see all writes")
+		invariant.Equal(*m.history.applied.Load(), appliedWrites{m.history.end, m.Revision()}, "readers see all writes")
 		_, due := m.leases.nextExpired(m.logMillis)
 		invariant.Equal(m.LeasesDue(), due, "another entry is requested exactly if an expired lease is left")
 		m.assertInvariants()

@@ -70,7 +70,7 @@ func (x *queueIndexes) assertInvariants(q *queueIndex) {
 func (e *txnEvaluator) assertReadAllowed(keys int) {
 	if invariant.Enabled() && keys > 1 && max(keys, e.keysHeld) > e.knobs.EtcdUnreservedKeys.Or(unreservedKeysMax) {
 		invariant.Assert(e.reserved, "a transaction has reserved memory for the %d keys that it holds", e.keysHeld)
-		invariant.Assert(keys <= e.keysHeld && e.keysRead <= e.knobs.EtcdTxnKeys.Or(txnKeysMax),
-			"%d keys count toward a transaction's limits (%d held, %d read)", keys, e.keysHeld, e.keysRead)
+		invariant.Assert(keys <= e.keysHeld, "the %d keys of a range are among the %d held ones", keys, e.keysHeld)
+		invariant.Assert(e.keysRead <= e.knobs.EtcdTxnKeys.Or(txnKeysMax), "a transaction may read %d keys", e.keysRead)
 	}
 }

@@ -552,8 +552,9 @@ func (h *Host) waitAndClose() error {
 	_ = h.server.Stop(stop)
 	h.transport.Close()
 	h.goroutines.Wait()
-	transfer := h.snapshotSlot.released
-	invariant.Assert(transfer == nil || isClosed(transfer), "no snapshot is being received when the store closes")
+	if invariant.Enabled() && h.snapshotSlot.released != nil {
+		invariant.Assert(isClosed(h.snapshotSlot.released), "no snapshot is being received when the store closes")
+	}
 	h.flushTraces()
 	h.listeners.close()
 	return h.closeStore()

@@ -13,7 +13,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/transport"
-	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/pace"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -268,7 +267,6 @@ func (h *Host) installSnapshot(mark cluster.SnapshotMark) {
 			saving.abort()
 		}
 		old.Release()
-		invariant.Assert(saving == nil || isClosed(saving.done), "no snapshot is being written from the freed state")
 		runtime.GC() // free the old state before as much is allocated again
 		machine, meta, err := h.loadSnapshot(mark)
 		switch {

@@ -4,7 +4,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -200,9 +199,7 @@ func (i *Inbox) Take(spare Batch, answered int) Batch {
 	if out.more = n < len(out.Requests); out.more {
 		out.Requests, i.batch.Requests = out.Requests[:n:n], out.Requests[n:]
 	}
-	if invariant.Enabled() {
-		i.assertTaken(&out)
-	}
+	i.assertTaken(&out)
 	return out
 }
 

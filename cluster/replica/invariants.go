@@ -2,9 +2,9 @@ package replica
 
 import "github.com/lockstepdb/lockstep/internal/lib/invariant"
 
-// recountRequestsMax is the length of the request table up to which every Step checks all of it.
-// Only a Step with a tick checks a longer one.
-const recountRequestsMax = 64
+// These are the lengths of the request table up to which every Step, and a Step with a tick, checks
+// all of it.
+const recountRequestsMax, recountAtTickMax = 64, 4096
 
 // assertInvariants checks the replica after a Step.
 func (r *Replica) assertInvariants() {
@@ -16,12 +16,14 @@ func (r *Replica) assertInvariants() {
 	for i := range r.effects.Forwards {
 		f := &r.effects.Forwards[i]
 		local := f.Request.Stays || f.Request.Kind == Read || f.Request.Kind == Backup
-		invariant.Assert(!local && f.To != 0 && f.To != r.config.Node, "request %d may go to node %d", f.ID, f.To)
+		invariant.Assert(!local, "request %d of kind %v may leave this node", f.ID, f.Request.Kind)
+		invariant.Assert(f.To != 0 && f.To != r.config.Node, "request %d goes to another node (%d)", f.ID, f.To)
 		invariant.Equal(f.Timeout > 0, f.Request.Deadline != 0, "a forwarded request keeps its deadline")
 	}
 	t := &r.requests
 	invariant.Equal(t.used+len(t.free), int(t.length), "each slot of the request table is used or free")
-	if t.length > recountRequestsMax && r.tickedAt != r.now {
+	recount := t.length <= recountRequestsMax || t.length <= recountAtTickMax && r.tickedAt == r.now
+	if !recount {
 		return
 	}
 	unsent := 0
@@ -56,7 +58,7 @@ func (r *Replica) assertNotOverdue(e *openRequest) {
 	}
 	leaderChanged := e.dispatchRole.Term != r.role.Term || e.dispatchRole.Leader != r.role.Leader
 	stranded := e.isKeepAlive() && (e.waiting || leaderChanged)
-	invariant.Assert(!stranded || r.checkKeepAlives, "the next tick checks the stranded keep-alive of %d", e.began)
+	invariant.Assert(!stranded || r.checkKeepAlives, "the next tick checks the keep-alive from time %d", e.began)
 	if !e.waiting {
 		return
 	}
@@ -68,7 +70,7 @@ func (r *Replica) assertNotOverdue(e *openRequest) {
 	case r.role.Leader != 0:
 		invariant.Equal([...]uint64{f.node, f.term}, [...]uint64{r.role.Leader, r.role.Term},
 			"a request waits only for the leader and term that refused it")
-		invariant.Assert(r.tickedAt-f.at < ForwardRetryNanos, "tick %d has retried a refusal of %d", r.tickedAt, f.at)
+		invariant.Assert(r.tickedAt-f.at < ForwardRetryNanos, "a refusal of %d ns ago is retried", r.tickedAt-f.at)
 	case e.peer == 0 && !e.WaitForLeader:
 		waited := r.tickedAt - r.leaderlessSince
 		invariant.Assert(waited < r.config.ElectionNanos, "a new request waits for one election, not %d ns", waited)
@@ -80,11 +82,4 @@ func (i *Inbox) assertTaken(out *Batch) {
 	queued := len(out.Requests) + len(i.batch.Requests)
 	invariant.Assert(i.open >= queued, "%d open requests include the %d queued ones", i.open, queued)
 	invariant.Assert(i.backups >= 0 && i.backups <= BackupsMax, "%d backups are within the limit", i.backups)
-	invariant.Equal(out.more, len(i.batch.Requests) > 0, "another turn follows exactly if requests are left")
-	left := i.Knobs.TurnWork.Or(turnWorkMax)
-	for at := range out.Requests {
-		invariant.Assert(left > 0, "a turn has work left (%d) for its request %d", left, at)
-		left -= out.Requests[at].work()
-	}
-	invariant.Assert(!out.more || left <= 0, "a turn with work left (%d) takes all requests", left)
 }

@@ -12,7 +12,7 @@ const recountedMessagesMax = 2 * mergeBacklogMin
 func (q *messageQueue) assertInvariants() {
 	n := len(q.queued)
 	invariant.Assert(n <= q.messagesMax, "a peer's queue has at most %d messages (%d)", q.messagesMax, n)
-	invariant.Assert(n == 1 || q.bytes <= q.bytesMax, "only a single message exceeds %d bytes (%d)", q.bytesMax, n)
+	invariant.Assert(n == 1 || q.bytes <= q.bytesMax, "%d messages of %d bytes fit into %d", n, q.bytes, q.bytesMax)
 	invariant.Assert(n == 0 || !q.unreachable, "no message waits for an unreachable peer (%d)", n)
 	if invariant.Enabled() && n <= recountedMessagesMax {
 		bytes := 0

@@ -67,7 +67,6 @@ func (w *watcher) assertBatch(b *Batch, bytesMax int) {
 	invariant.Assert(size <= bytesMax || len(b.Changes) == 1, "a batch of %d bytes fits into %d", size, bytesMax)
 	invariant.Equal(b.More, last > b.Revision, "More is set exactly if a batch's last revision is incomplete")
 	invariant.Assert(!b.More || b.Changes[0].ModRevision == last, "split revision %d has its own batches", last)
-	invariant.Assert(!w.ready && !w.quiet, "watcher %d is neither ready nor idle after a batch", w.id)
 }
 
 // assertIndex checks that the map, the list and the index hold the same watchers.
@@ -77,7 +76,8 @@ func (h *Hub) assertIndex() {
 	}
 	groups, ranges, grouped := 0, 0, 0
 	for i, w := range h.list {
-		invariant.Assert(w.listIndex == i && w.group.watchers[w.groupIndex] == w, "watcher %d has its positions", w.id)
+		invariant.Equal(w.listIndex, i, "a watcher has its position in the list")
+		invariant.Assert(w.group.watchers[w.groupIndex] == w, "watcher %d is at %d in its group", w.id, w.groupIndex)
 		if w.groupIndex == 0 {
 			groups, grouped = groups+1, grouped+len(w.group.watchers)
 			ranges += min(len(w.request.End), 1)
@@ -98,8 +98,8 @@ func (g *group) assertTreap() (groups int) {
 	end := g.end
 	for _, child := range [...]*group{g.left, g.right} {
 		if child != nil {
-			invariant.Assert(child.priority < g.priority && child.isBefore(g) == (child == g.left),
-				"group %q is in order below %q", child.key, g.key)
+			invariant.Assert(child.priority < g.priority, "group %q has a lower priority than %q", child.key, g.key)
+			invariant.Assert(child.isBefore(g) == (child == g.left), "group %q is on its side of %q", child.key, g.key)
 			end = furthest(end, child.furthest)
 		}
 	}

@@ -140,7 +140,8 @@ func (w *watcher) add(r *kv.ChangeReader, c *kv.Change, bytesMax int) (full bool
 
 // takeBatch returns the pending batch, and starts an empty one.
 func (w *watcher) takeBatch() *Batch {
-	invariant.Assert(w.ready && w.started && !w.canceled, "watcher %d can take a batch", w.id)
+	invariant.Assert(w.ready && w.started && !w.canceled,
+		"watcher %d is ready (%t), started (%t) and open (%t) for a batch", w.id, w.ready, w.started, !w.canceled)
 	b := &Batch{Revision: w.from - 1, Changes: w.batch.changes, More: w.sent > 0}
 	w.batch = pendingBatch{}
 	w.ready, w.quiet = false, false

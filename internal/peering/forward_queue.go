@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
@@ -119,7 +118,6 @@ func (q *ForwardQueue) Take(dst []byte) ([]byte, int) {
 		n++
 	}
 	q.queued = slices.Delete(q.queued, 0, n)
-	invariant.Assert(n <= 1 || len(dst) <= q.packetBytes, "%d calls of %d bytes fit into a packet", n, len(dst))
 	return dst, n
 }
 

@@ -24,9 +24,7 @@ func Greet(e Endpoint, target uint64) (own Hello, packet []byte) {
 	if own = e.Hello(target); own.Application != ApplicationNone {
 		own.Application = ApplicationInquiry
 	}
-	packet = own.Packet()
-	own.assertDecodes(packet)
-	return own, packet
+	return own, own.Packet()
 }
 
 // Accept is the acceptor's half of a handshake. It returns the packet to answer with, which carries

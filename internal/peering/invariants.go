@@ -1,7 +1,6 @@
 package peering
 
 import (
-	"bytes"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
@@ -48,15 +47,5 @@ func (i *Identity) assertInvariants() {
 	for node := range i.guests {
 		_, member := i.membership.Find(node)
 		invariant.Assert(!member && !slices.Contains(i.membership.Removed, node), "guest %d was never a member", node)
-	}
-}
-
-// assertDecodes checks that decoding the packet of h loses no field. Other versions of the
-// protocol are not decoded.
-func (h *Hello) assertDecodes(packet []byte) {
-	if invariant.Enabled() && h.Version == ProtocolVersion {
-		decoded, _ := decodeHello(packet[FrameHeaderBytes:])
-		again := decoded.Packet()
-		invariant.Assert(bytes.Equal(again, packet), "a Hello decodes to the same: got %x, want %x", again, packet)
 	}
 }

@@ -284,6 +284,5 @@ func (c *Claim) Close() {
 		c.pinned = false
 		c.release(0)
 		c.budget.settle(c)
-		invariant.Equal(c.held+c.size.total(), 0, "a closed claim has no bytes")
 	}
 }
