@@ -205,9 +205,9 @@ func (f *frameConn) readFrame(p []byte) (int, error) {
 		stream := f.header.stream()
 		if f.unread -= n; f.unread == 0 && f.header.kind() == http2.FrameRSTStream && stream <= f.lastOpened {
 			f.mu.Lock()
+			defer f.mu.Unlock()
 			f.lastReset = stream
 			f.closeStream(stream)
-			f.mu.Unlock()
 		}
 	} else if f.filled += copy(f.header[f.filled:], p[:n]); f.filled == frameHeaderBytes {
 		f.filled, f.unread = 0, f.header.length()
