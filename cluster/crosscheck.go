@@ -124,6 +124,7 @@ func (n *Node) sendReports() {
 	e.reportedAt = n.clock.ticks
 	e.peers = slices.DeleteFunc(e.peers, func(p peerEvidence) bool { return slices.Contains(n.members.Removed, p.ID) })
 	r := crosscheck.Report{Own: n.durableProgress(), Samples: e.sampler.Newest(reportSamples)}
+	assertReportDecodes(&r)
 	if e.repeats++; r.Own != e.reported {
 		e.reported, e.repeats = r.Own, 1
 	}

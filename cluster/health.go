@@ -277,6 +277,7 @@ func (n *Node) updateSlowNodes(v healthView) {
 
 func (n *Node) sendHealth(p *peerHealth, report *healthReport) {
 	h := healthMessage{sent: healthTime{n.config.Epoch, n.clock.now}, report: report}
+	h.assertDecodes()
 	if p.echo.epoch != 0 {
 		h.echo, p.echo = healthTime{p.echo.epoch, p.echo.nanos + n.clock.now}, healthTime{}
 	}

@@ -58,6 +58,7 @@ func appendMembers(dst []byte, m *Membership) []byte {
 func (m *Membership) encode(cs *raftpb.ConfState) []byte {
 	b := AppendMembership(nil, *m, cs)
 	if len(b) <= kv.ClusterBytesMax {
+		m.assertDecodes(b)
 		return b
 	}
 	short := m.clone()

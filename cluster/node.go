@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3"
@@ -149,6 +150,9 @@ func (n *Node) Step(events ...Event) Effects {
 		n.effects.Messages = n.effects.Messages[:0]
 	}
 	n.effects.Fatal = n.failed
+	if raw, etcd := n.raw.(*raft.RawNode); invariant.Enabled() && etcd && n.failed == nil {
+		invariant.Assert(n.effects.More || !raw.HasReady(), "a Step leaves no Ready (term %d)", n.term)
+	}
 	n.assertStep(events)
 	return n.effects
 }

@@ -80,6 +80,7 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	q.growth, q.deadline, q.arrived = maxGrowth(&q), n.deadline(), n.clock.now
 	if reason := n.admit(c, q.growth); reason != ReasonNone {
 		n.refuse(id, reason)
+		n.assertRefusal(c, q.growth, reason)
 		if reason == ReasonMembersBehind {
 			n.effects.Replies[len(n.effects.Replies)-1].Behind = n.outdatedMembers(c.BatchVersion())
 		}

@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/tracker"
 )
@@ -183,6 +184,7 @@ func (n *Node) nextStepOfApplicants() (MemberChange, bool) {
 		number := NodeNumber(a.ID)
 		member, found := n.members.FindNode(number)
 		b := r.backoffs[number]
+		invariant.Assert(n.clock.now-a.reachedAt <= applicantExpiryNanos, "applicant %d has not expired", a.ID)
 		if r.heardAt[member.ID] > b.addedAt+uint64(backoffResetElections*n.config.ElectionTicks) {
 			b.successors = 0
 		}

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -85,6 +86,9 @@ func keyParts(items []kv.KeyValue, bytesMax int, message func([]kv.KeyValue) any
 	for n := 0; len(items) > 0; items = items[n:] {
 		n = messageLength(items, bytesMax)
 		own := items[:n]
+		if invariant.Enabled() && n > 1 {
+			invariant.Assert(ValueBytes(&Page{items: own}) <= bytesMax, "%d values fit into %d bytes", n, bytesMax)
+		}
 		all = append(all, parts.Part{Size: keysSize(own), Load: func() (any, error) { return message(own), nil }})
 	}
 	return all

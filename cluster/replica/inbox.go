@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -192,6 +193,7 @@ func (i *Inbox) Take(spare Batch, answered int) Batch {
 	out := i.batch
 	i.batch = spare
 	i.open -= answered
+	invariant.Equal(len(i.batch.Events)+len(i.batch.Answers), 0, "all events and answers leave the Inbox once")
 	n := 0
 	for work := 0; n < len(out.Requests) && work < i.Knobs.TurnWork.Or(turnWorkMax); n++ {
 		work += out.Requests[n].work()

@@ -133,6 +133,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 		r.expireRequest(id)
 	}
 	r.requestBackup(b.canceledBackups)
+	invariant.Assert(!b.more || r.More(), "another turn follows if the Inbox has requests left")
 	if len(r.events) == 0 {
 		r.queueEvent(cluster.Event{Kind: cluster.EventTick, Now: now, Wall: wall})
 	}
@@ -208,6 +209,7 @@ func (r *Replica) Step() *Effects {
 	e.Node.Messages = slices.DeleteFunc(e.Node.Messages, func(m *raftpb.Message) bool {
 		return m.GetType() == raftpb.MsgSnap && !r.snapshots.begin(r.now, m)
 	})
+	invariant.Assert(!e.Node.More || e.Node.Fatal != nil || r.More(), "another turn follows if the node has work left")
 	if e.Node.Backup != nil {
 		r.respondToBackup(&e.Node)
 	}
@@ -262,6 +264,18 @@ func (r *Replica) respond(id uint64, e *openRequest, reply cluster.Reply) {
 // finish emits the response to a request. Unlike respond, it does not remove the request from
 // r.requests.
 func (r *Replica) finish(e *openRequest, reply cluster.Reply) {
+	if invariant.Enabled() && reply.Outcome == cluster.Refused && !e.forwarded {
+		age, overdue := r.now-e.began, e.Deadline != 0 && e.Deadline <= r.now
+		expired := overdue || e.isKeepAlive() && age >= r.config.ElectionNanos/2
+		switch reply.Reason {
+		case cluster.ReasonCanceled:
+			invariant.Assert(expired || e.Kind == Backup, "a request that is canceled after %d ns has expired", age)
+		case cluster.ReasonNoLeader, cluster.ReasonNotLeader:
+			electing := r.leaderlessSince != 0 && r.now-r.leaderlessSince < r.config.ElectionNanos
+			canRetry := r.role.Leader != 0 || electing || e.WaitForLeader && !r.stopping
+			invariant.Assert(expired || e.Stays || !canRetry, "a request (%d ns old) waits for a leader if it can", age)
+		}
+	}
 	r.effects.Responses = append(r.effects.Responses,
 		Response{Request: e.Request, Reply: reply, Began: e.began, Forwarded: e.forwarded})
 }

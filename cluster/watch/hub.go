@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -370,7 +371,10 @@ func (h *Hub) add(w *watcher, r *kv.ChangeReader, c *kv.Change, memory int) (ful
 		bytesMax /= 512
 	}
 	w.held, h.held = w.held+memory, h.held+memory
-	return w.add(r, c, bytesMax)
+	full = w.add(r, c, bytesMax)
+	cutEarly := full && w.batch.bytes+changeBytes(c) <= h.options.BatchBytesMax
+	invariant.Assert(!cutEarly || h.held > h.options.HeldBytesMax, "a batch is cut only if full (%d)", w.batch.bytes)
+	return full
 }
 
 // release stops counting the batch of a watcher.
