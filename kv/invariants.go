@@ -78,6 +78,14 @@ func (m *Machine) assertMaintained(more bool, readersEnded uint64) {
 	if !m.Frozen() {
 		invariant.Equal(len(m.sparseShards), 0, "at rest no shard waits for a rebuild")
 		invariant.Assert(!m.defrag.active(), "at rest all %d rounds of defragmentation are done", m.defrag.rounds)
+		if h, b := &m.history, m.history.blocks.Load(); b != nil {
+			trimmed, most := h.begin-b.first, max(2*blockWrites, h.end-h.begin)
+			invariant.Assert(trimmed <= most, "at rest the blocks hold at most %d trimmed writes (%d)", most, trimmed)
+		}
+		unread := !m.Applying() && m.tracked.readersBegun.Load() == readersEnded
+		if free := m.cells.free.blocks; unread && len(free) > 0 {
+			invariant.Equal(free[len(free)-1].cleaned, free[len(free)-1].to, "at rest the last freed cell is cleared")
+		}
 	}
 	if h := &m.history; h.begin < h.end {
 		oldest := h.at(h.begin).current.Load().modRevision

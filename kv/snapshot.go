@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"github.com/cespare/xxhash/v2"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
 
 // Meta is the Raft metadata that a snapshot stores with the machine's state. Cluster holds the
@@ -60,6 +61,8 @@ func (m *Machine) freeze(meta Meta, withHistory bool) *Snapshot {
 	if m.version > 2 {
 		s.leases = m.leases.capture()
 	}
+	// Leave out the estimate's cap, which trusts the history's size in a restored snapshot.
+	s.bytesLeft = s.estimate + int64(m.encodedBytes-min(m.encodedBytes, 2*m.historyBytes))
 	s.hash.Reset()
 	m.snapshot = s
 	m.published.frozen.Store(true)
@@ -113,6 +116,7 @@ type Snapshot struct {
 	value       []byte   // the rest of a value that did not fit into the last chunk
 	itemKeys    uint64
 	itemBytes   uint64
+	bytesLeft   int64 // for an assertion: what the estimate has left for further records
 }
 
 // Meta returns the metadata that was passed to Freeze. The caller must not modify its Cluster.
@@ -142,6 +146,10 @@ func (s *Snapshot) Next(dst []byte) (chunk []byte, done bool) {
 	s.chunks++
 	s.bytes += uint64(len(dst) - start)
 	s.hash.Write(dst[start:])
+	if !kind.isSingle() {
+		s.bytesLeft -= int64(len(dst) - frame - frameBytes)
+		invariant.Assert(s.bytesLeft >= 0, "the records fit the estimate of %d bytes (%d left)", s.estimate, s.bytesLeft)
+	}
 	for kind.isSingle() || !s.hasMore(kind) {
 		if s.chunkKinds = s.chunkKinds[1:]; len(s.chunkKinds) == 0 {
 			break

@@ -77,6 +77,7 @@ func (m *Machine) stepTxn(t *Txn) Result {
 			return Result{Status: statusPaused}
 		}
 	}
+	r.assertBounded(t)
 	return m.commitTxn()
 }
 

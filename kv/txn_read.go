@@ -1,5 +1,7 @@
 package kv
 
+import "github.com/lockstepdb/lockstep/internal/lib/invariant"
+
 // TxnReadBytesMax is the budget for a transaction's range results and previous values together.
 // Each item costs its key, its value and ItemOverheadBytes. The first item of a range may overdraw
 // the budget by half. Reads that don't fit set ReadsUnavailable, and the writes still take effect.
@@ -25,6 +27,8 @@ func (m *Machine) readRange(asked *Range, revision uint64) (result *RangeResult,
 		return nil, false
 	}
 	m.closeView(c.view)
+	n := len(c.result.Items)
+	invariant.Assert(n <= 1 || n*ItemOverheadBytes <= r.readBudget, "%d items fit the budget %d", n, r.readBudget)
 	result = r.chargeBudget(asked, &c.request, c.result)
 	*c = scan{}
 	return result, true

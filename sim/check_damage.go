@@ -49,6 +49,8 @@ func (p *process) checkRecoveredCopy(random *plan.Stream) {
 	defer disk.Discard()
 	if r, err := p.w.recoverCopy(disk); err != nil {
 		p.w.fail("start", "an intact copy of n%d's directory is refused: %v", p.number, err)
+	} else if p.sealed && r.TailCutBytes > 0 {
+		p.w.fail("start", "a copy of n%d's sealed log has a torn tail of %d bytes", p.number, r.TailCutBytes)
 	} else if random.Below(4) == 0 {
 		p.checkSalvageComplete(disk, &r, random)
 	} else {

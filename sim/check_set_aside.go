@@ -71,6 +71,11 @@ func (p *process) checkFilesKept() {
 	for i := range files {
 		files[i].name = path.Join(kept, files[i].name)
 	}
+	for _, name := range p.disk.mem.DurableNames(nil, dataDir) { // Create checks the subdirectories
+		if name != "LOCK" && !strings.HasPrefix(name, "PROBE-") {
+			p.w.fail("replacement", "n%d has set its files aside, and %s is left", p.number, name)
+		}
+	}
 	all := slices.Concat(p.filesKept, files)
 	for _, f := range all {
 		if digest, ok := p.digestOf(f.name); !ok || digest != f.digest {

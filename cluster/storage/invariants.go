@@ -110,7 +110,7 @@ func (r *recovery) assertDurable(s *Store) {
 	invariant.Assert(s.end.end.seq != 0, "%s has an end record", s.dir)
 }
 
-func (s *Store) assertRecovered(r *recovery) {
+func (s *Store) assertRecovered(r *recovery, entries uint64) {
 	if !invariant.Enabled() {
 		return
 	}
@@ -126,6 +126,14 @@ func (s *Store) assertRecovered(r *recovery) {
 		invariant.Assert(last <= r.chain[span.seg].indexMax, "the segment of entry %d counts it", last)
 	}
 	invariant.Equal(last, r.state.last.index, "the spans end with the log")
+	tail, first := int64(0), last+1-entries
+	for _, span := range slices.Backward(r.spans) {
+		if span.first <= r.snapshot.Index {
+			tail += span.end - span.from
+		}
+		invariant.Assert((span.first >= first) == (tail <= s.options.TailBytes),
+			"entry %d is loaded (from %d) exactly if %d bytes fit %d", span.first, first, tail, s.options.TailBytes)
+	}
 }
 
 // assertReleased runs after Close. Readers and writers of snapshots may outlive the store.

@@ -1,11 +1,14 @@
 package storage
 
 import (
+	"errors"
 	"io"
+	"io/fs"
 	"path"
 	"slices"
 	"strings"
 	"sync"
+	"syscall"
 
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
@@ -21,6 +24,7 @@ type trackedFS struct {
 	files      []*trackedFile // open or unsynced
 	names      []*string      // created, renamed or removed since their directory's last sync
 	syncedDirs []string       // in any other, an earlier process may have left unsynced names
+	failure    string         // the last error that track has seen, unless it was expected
 }
 
 // trackedFile is a file or a lock. Its user may read its fields without trackedFS.mu.
@@ -55,6 +59,7 @@ func (t *trackedFS) assertFinished(err *error) {
 	if err != nil && *err != nil {
 		return
 	}
+	invariant.Assert(err == nil || t.failure == "", "a call that succeeds has seen no I/O error (%s)", t.failure)
 	for _, f := range t.files {
 		assertSynced(f)
 	}
@@ -105,11 +110,14 @@ func assertNameDurable(fsys vfs.FS, name string) {
 
 // track applies the update for a call that has returned err, unless that has failed.
 func (t *trackedFS) track(err error, update func()) error {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	expected := []error{io.EOF, fs.ErrNotExist, fs.ErrExist, syscall.EXDEV}
 	if err == nil {
-		t.mu.Lock()
-		defer t.mu.Unlock()
 		update()
 		t.files = slices.DeleteFunc(t.files, func(f *trackedFile) bool { return !f.open && !f.unsynced })
+	} else if !slices.ContainsFunc(expected, func(e error) bool { return errors.Is(err, e) }) {
+		t.failure = err.Error()
 	}
 	return err
 }
@@ -123,7 +131,7 @@ func (t *trackedFS) trackName(name string) {
 func (t *trackedFS) trackOpen(open func(string) (vfs.File, error), name string, creates bool) (vfs.File, error) {
 	file, err := open(name)
 	if err != nil {
-		return nil, err
+		return nil, t.track(err, nil)
 	}
 	f := &trackedFile{File: file, closer: file, fs: t, name: name, open: true, unsynced: creates}
 	return f, t.track(nil, func() {
@@ -176,7 +184,7 @@ func (t *trackedFS) Remove(name string) error {
 			t.trackName(name)
 		}
 	})
-	return err
+	return t.track(err, func() {})
 }
 
 func (t *trackedFS) SyncDir(dir string) error {
@@ -197,7 +205,12 @@ func (t *trackedFS) SyncDir(dir string) error {
 func (f *trackedFile) WriteAt(b []byte, off int64) (int, error) {
 	n, err := f.File.WriteAt(b, off)
 	_ = f.fs.track(nil, func() { f.unsynced, f.written = true, f.written+int64(n) })
-	return n, err
+	return n, f.fs.track(err, func() {})
+}
+
+func (f *trackedFile) ReadAt(b []byte, off int64) (int, error) {
+	n, err := f.File.ReadAt(b, off)
+	return n, f.fs.track(err, func() {})
 }
 
 func (f *trackedFile) Truncate(size int64) error {

@@ -300,7 +300,7 @@ func (s *Store) Recover() (Recovered, error) { return s.RecoverAndLoad(nil) }
 // that the file is read only once. If load returns the reader's *CorruptionError, or the rest of
 // the file is damaged, load is called again for an older snapshot. So the result of its last call
 // is valid if Recovered.Snapshot is set, and otherwise none is. Any other error ends the recovery.
-func (s *Store) RecoverAndLoad(load func(*SnapshotReader) error) (Recovered, error) {
+func (s *Store) RecoverAndLoad(load func(*SnapshotReader) error) (_ Recovered, err error) {
 	if err := s.checkUsable(); err != nil {
 		return Recovered{}, err
 	}
@@ -308,6 +308,7 @@ func (s *Store) RecoverAndLoad(load func(*SnapshotReader) error) (Recovered, err
 		panic("storage: Recover called twice")
 	}
 	r := &recovery{fs: s.fs, dir: s.dir, owner: s.owner, options: s.options, load: load}
+	defer trackFiles(&r.fs).assertFinished(&err)
 	if err := r.analyze(); err != nil {
 		return Recovered{}, err
 	}
@@ -319,7 +320,7 @@ func (s *Store) RecoverAndLoad(load func(*SnapshotReader) error) (Recovered, err
 	if err := s.resumeWriting(r); err != nil {
 		return Recovered{}, s.fail(err)
 	}
-	s.assertRecovered(r)
+	s.assertRecovered(r, uint64(len(entries)))
 	return Recovered{
 		Epoch: s.log.state.epoch, Restarted: restarted, HardState: s.log.state.hard, Snapshot: r.snapshot,
 		Entries: entries, TailCutBytes: r.tail.cutBytes, SnapshotsRejected: r.rejected,

@@ -63,7 +63,7 @@ func SetAside(fsys vfs.FS, dir string) (kept string, err error) {
 func (o *OldFiles) SetAside() (kept string, deleted []DeletedSet, err error) {
 	fsys, dir := o.FS, o.Dir
 	defer trackFiles(&fsys).assertFinished(&err)
-	o.Keep = o.Keep || hasDiverged(fsys, dir)
+	o.Keep = o.Keep || hasDiverged(o.FS, dir)
 	if err := MarkLost(fsys, dir); err != nil {
 		return "", nil, err
 	}
@@ -88,7 +88,7 @@ func (o *OldFiles) SetAside() (kept string, deleted []DeletedSet, err error) {
 	if invariant.Enabled() {
 		assertNameDurable(fsys, path.Join(dir, identityName))
 	}
-	if interrupted || o.Keep || hasHeldData(fsys, dir) {
+	if interrupted || o.Keep || hasHeldData(o.FS, dir) {
 		err = o.moveFiles(kept)
 	} else {
 		kept, err = "", removeFiles(fsys, dir)
@@ -147,6 +147,7 @@ func nextReplacedDir(fsys vfs.FS, dir string) (to string, interrupted bool, err 
 
 // hasHeldData reports whether the directory has a snapshot or a log entry, or may have had one.
 func hasHeldData(fsys vfs.FS, dir string) bool {
+	defer trackFiles(&fsys).assertFinished(nil)
 	r := &recovery{fs: fsys, dir: dir}
 	if r.listSnapshots() != nil || len(r.snapshots) > 0 {
 		return true
