@@ -52,7 +52,10 @@ const etcdWatchesMax = 4
 
 var probeEtcdFragments = newRareProbe("etcd: fragments", "a response of etcd's Watch came in fragments")
 
-func (c *etcdWatcher) start() { c.afterPause(c.next) }
+func (c *etcdWatcher) start() {
+	c.afterPause(c.next)
+	c.w.atFunc(int64(c.w.plan.Safety), c.leaveRemovedNode)
+}
 
 // next sends the next request. Watches live longer than calls, so most turns pass without one.
 func (c *etcdWatcher) next() {
@@ -142,6 +145,16 @@ func (c *etcdWatcher) connect() {
 	for _, w := range c.watches {
 		c.create(w)
 	}
+}
+
+// leaveRemovedNode ends a stream that would stay on a removed node, as its operator would by
+// stopping that node. It does not exit by itself if all peers that it knows are gone too.
+func (c *etcdWatcher) leaveRemovedNode() {
+	s := c.stream
+	if s != nil && s.staysOnNode && s.server != nil && slices.Contains(c.w.budget.latest.Removed, s.server.p.id) {
+		s.abandon()
+	}
+	c.w.afterFunc(c.w.electionTimeout(), c.leaveRemovedNode)
 }
 
 func (c *etcdWatcher) emitResponse(r *pb.WatchResponse) {
