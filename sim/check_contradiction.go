@@ -138,7 +138,8 @@ func (c *contradictionChecker) checkNoFalseAlarm(p *process) []cluster.Contradic
 	alarms := append(p.node.Status().Contradictions, p.identity.Contradictions()...)
 	for _, alarm := range alarms {
 		if !c.lost && (alarm.Kind != cluster.OutdatedPeer || !slices.ContainsFunc(c.w.processes, func(q *process) bool {
-			return q.configured == cluster.NodeNumber(alarm.Peer) && (q.stopped || q.hasTwin || len(q.earlier) > 0)
+			explained := q.stopped || q.outdated || q.hasTwin || len(q.earlier) > 0
+			return q.configured == cluster.NodeNumber(alarm.Peer) && explained
 		})) {
 			c.w.fail("contradiction", "n%d raises a false alarm: %v", p.number, alarm)
 		}

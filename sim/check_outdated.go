@@ -79,8 +79,8 @@ func isReport(m *raftpb.Message) bool {
 
 // checkReports follows the reports in a node's step, without decoding them. If Raft does not
 // tolerate what the node has lost, it may ask for pre-votes, which changes nothing. If it does
-// more, a peer must not have warned it, and the guarantees end.
-func (p *process) checkReports(events []cluster.Event, e *cluster.Effects) {
+// more, a peer must not have warned it, and the guarantees end. s is from before the step.
+func (p *process) checkReports(s cluster.Marks, events []cluster.Event, e *cluster.Effects) {
 	w := p.w
 	for i := range events {
 		m := events[i].Message
@@ -99,8 +99,9 @@ func (p *process) checkReports(events []cluster.Event, e *cluster.Effects) {
 				m.GetType() != raftpb.MsgPreVote && m.GetType() != cluster.MsgHealth && !m.GetReject()
 			continue
 		}
-		// The checker's view is that from before this step.
-		v, s := w.checks.view(p), p.lastMarks
+		// The report may precede the step's other events, so it implies only the state before the
+		// step. The checker's view is still that state.
+		v := w.checks.view(p)
 		sent := promise{instance: p.instance, term: v.promisedTerm, vote: v.vote}
 		if h := v.at(min(v.commit, s.Last)); h != nil && h.id.term == sent.term && s.Term == sent.term {
 			sent.index = min(v.commit, s.Last)

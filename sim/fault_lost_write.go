@@ -128,7 +128,18 @@ func (p *process) stopForLostWrite(err error) bool {
 		return false
 	}
 	p.w.probe(probeStopForLostWrite)
-	p.dataLost, p.stopped = true, true
+	p.dataLost, p.outdated = true, true
+	// A start also reads a stop whose sync has failed. A power loss may still undo that one.
+	if !storage.IsLostEntries(err) || p.isStopDurable() {
+		p.stopped = true
+	}
 	p.exitOrApply(err, false)
 	return true
+}
+
+// isStopDurable reports whether the durable log has a commit index beyond its end, which is how a
+// node records that it has lost entries.
+func (p *process) isStopDurable() bool {
+	p.readDurable()
+	return p.durable.commit >= p.durable.first+uint64(len(p.durable.entries))
 }

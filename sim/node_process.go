@@ -122,6 +122,7 @@ type directoryState struct {
 	beforeLoss *durableLog
 	mustStop   bool
 	stopped    bool // the node has stopped because of this directory, and must not run again
+	outdated   bool // the node has learned that this directory lacks synced writes
 	greeted    bool // a member of an earlier cluster has greeted the node that founded a new one
 	// fork is the first index at which the log differs from the one that the cluster has lost, or
 	// 0. snapshotFork is the same for the sender of the last snapshot.

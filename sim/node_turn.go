@@ -88,7 +88,7 @@ func (p *process) step(events []cluster.Event) bool {
 	w.jitter.current = p.raftRandom
 	machine := p.node.Machine()
 	metered, visits := machine.Work(), machine.Visits()
-	commit := p.node.Marks().Commit
+	marks := p.node.Marks()
 	effects := p.replica.Step()
 	work := stepWork{metered: machine.Work() - metered, visits: machine.Visits() - visits}
 	w.jitter.current = nil
@@ -103,9 +103,9 @@ func (p *process) step(events []cluster.Event) bool {
 		}
 		return false
 	}
-	p.checkReports(events, &effects.Node)
+	p.checkReports(marks, events, &effects.Node)
 	if w.contradictions.lost {
-		w.contradictions.checkStep(p, commit, events, &effects.Node)
+		w.contradictions.checkStep(p, marks.Commit, events, &effects.Node)
 		effects.CarryOut(p)
 	}
 	if w.contradictions.lost || w.finished {
