@@ -29,6 +29,9 @@ func (n *Node) nextLeaderCommand() *kv.Command {
 		// compact.
 		return &kv.Command{Kind: kv.Compact, Revision: m.Revision()}
 	}
+	if m.Applying() {
+		return nil // the rest of the entry may change the history's segments or limits
+	}
 	if _, revision := m.HistoryExpiry(); revision != 0 {
 		return &kv.Command{Kind: kv.Compact, Revision: revision}
 	}
