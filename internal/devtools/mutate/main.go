@@ -11,7 +11,7 @@
 // has changed.
 //
 // With -strategy nodes it mutates the host, the transport and the servers, and searches with the
-// simulator of complete nodes; also pass -size 60 -seeds 200, since its seeds are slow. With
+// simulator of complete nodes; also pass -size 60 -seeds 100, since its seeds are slow. With
 // OPTIONAL_LOCKSTEP_ASSERTIONS=false it measures what is found without the node's assertions.
 //
 // To look for gaps in the checks, draw a new sample with -sample, and close each gap with a check
@@ -67,7 +67,7 @@ func runExperiment() error {
 	flag.IntVar(&e.size, "size", 200, "how many mutants to draw")
 	flag.IntVar(&e.seeds, "seeds", 4000, "how many seeds to choose from")
 	flag.IntVar(&e.workers, "workers", runtime.NumCPU(), "processes that run at once")
-	flag.BoolVar(&e.tests, "tests", true, "run the short tests of each survivor's package, and of its main users")
+	flag.BoolVar(&e.tests, "tests", true, "run the short tests of each survivor's package")
 	flag.StringVar(&e.strategy, "strategy", strategies[0], "how to search: "+strings.Join(strategies, ", "))
 	if flag.Parse(); !slices.Contains(strategies, e.strategy) {
 		return fmt.Errorf("-strategy is one of %s", strings.Join(strategies, ", "))

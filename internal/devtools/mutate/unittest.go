@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -19,37 +18,6 @@ const testScript = `ulimit -t 120 && exec "$0" -test.short -test.failfast -test.
 
 // failedTest matches the name of the first failed test, or the timeout, in the output of tests.
 var failedTest = regexp.MustCompile(`(?m)^--- FAIL: (\S+)|^panic: test (timed out)`)
-
-// integrationPackages have tests that also run the code of most other mutated packages.
-var integrationPackages = []string{"cluster", "cluster/host", "cluster/server", "sim"}
-
-// testSurvivors runs the tests of each survivor's package, and then those of integrationPackages,
-// until one fails.
-func (e *experiment) testSurvivors(ctx context.Context, results []result) error {
-	packagesOf := func(r *result) []string { return append([]string{path.Dir(r.File)}, integrationPackages...) }
-	runners := map[string]func(int) (string, error){}
-	for i := range results {
-		for _, dir := range packagesOf(&results[i]) {
-			runners[dir] = e.testRunner(ctx, dir)
-		}
-	}
-	return e.forEach(ctx, "unit tests", e.workers, len(results), func(_ context.Context, i int) (err error) {
-		r := &results[i]
-		if r.Check != "" {
-			return nil
-		}
-		for _, dir := range packagesOf(r) {
-			r.Test, err = once(e.journal, "tests "+r.ID+" "+hashOfTests(dir), func() (string, error) {
-				return runners[dir](i + 1)
-			})
-			if r.Test != "" || err != nil {
-				r.TestPackage = dir
-				break
-			}
-		}
-		return err
-	})
-}
 
 // hashOfTests identifies a package's tests, so that a journal has no results of earlier ones.
 func hashOfTests(dir string) (sum string) {
@@ -92,9 +60,6 @@ func (e *experiment) testRunner(ctx context.Context, dir string) func(number int
 		if err := prepare(); err != nil {
 			return "", err
 		}
-		if test, err := run(number); test == "" {
-			return "", err
-		}
-		return run(number) // a test of real servers may have failed by chance
+		return run(number)
 	}
 }
