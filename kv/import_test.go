@@ -39,3 +39,8 @@ func TestAnImportKeepsKeysAndLeases(t *testing.T) {
 		require.Equal(t, l, kept)
 	}
 }
+
+func TestAnImportRefusesInvalidOptions(t *testing.T) {
+	_, err := NewImporter(Options{SessionWindow: SessionWindowLimit + 1}, FoundingLimits(), 1)
+	require.ErrorContains(t, err, "SessionWindow")
+}

@@ -2,6 +2,7 @@ package kv
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
 	"math"
 	"slices"
@@ -374,4 +375,27 @@ func TestTheKeysOfALeaseAreReadInPages(t *testing.T) {
 	for _, limit := range []int{1, leaseKeysPage, leaseKeysPage + 1} {
 		require.Equal(t, keys[1:1+limit], m.LeaseKeys(1, keys[0], limit))
 	}
+}
+
+func TestEachOfManyLeasesIsVisitedOnce(t *testing.T) {
+	table := leaseTable{records: make([]leaseRecord, 10_000)} // more than visit reads under one lock
+	for slot := range table.records {
+		table.records[slot].id = uint64(slot + 1)
+	}
+	visited := uint64(0)
+	table.visit(func(r *leaseRecord) {
+		visited++
+		require.Equal(t, visited, r.id)
+	})
+	require.EqualValues(t, len(table.records), visited)
+}
+
+func TestAGeneratedLeaseIDIsNeverZero(t *testing.T) {
+	const seed = 0x5876d7b80aadf38d // found by inverting the hash
+	var numbers [3 * 8]byte
+	binary.LittleEndian.PutUint64(numbers[:], seed)
+	require.Zero(t, xxhash.Sum64(numbers[:]), "the first candidate, at revision 0 and time 0")
+	m := newMachine(t, Options{})
+	m.leases.seed = seed
+	require.NotZero(t, m.newLeaseID())
 }

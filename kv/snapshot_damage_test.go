@@ -31,3 +31,10 @@ func TestRestorerRefusesDamageUnderValidChunkChecksums(t *testing.T) {
 		}
 	}
 }
+
+func TestRestorerRefusesASessionFloorAboveTheLastSequence(t *testing.T) {
+	m := newMachine(t, Options{})
+	applyAll(t, m, open(1))
+	m.sessions.entries[m.sessions.byID[1]].floor = SequenceMax + 1
+	requireRefused(t, snapshotOf(m, ""), "no command can acknowledge that much")
+}

@@ -237,3 +237,11 @@ func TestCostCountsThePutsOfTheDeepestTransaction(t *testing.T) {
 	}
 	require.Equal(t, 1, transaction(op).Cost().Puts)
 }
+
+func TestACompareTakesTheLongestValue(t *testing.T) {
+	o := &Options{ValueBytesMax: 100}
+	txn := Txn{Compares: []Compare{{Key: []byte("k"), Target: CompareValue, Value: make([]byte, o.ValueBytesMax)}}}
+	require.NoError(t, txn.Validate(o, TxnOperationsLimit))
+	o.ValueBytesMax--
+	require.Error(t, txn.Validate(o, TxnOperationsLimit))
+}

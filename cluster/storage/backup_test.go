@@ -101,3 +101,27 @@ func readBackup(fsys vfs.FS, name string) (raw string, err error) {
 	}
 	return raw + string(r.Raw()), err
 }
+
+func TestRestoreFailsIfItsSourceFails(t *testing.T) {
+	fsys := vfs.NewMem()
+	err := Restore(fsys, testDir, restoredIdentity, restoredMark, func(w *SnapshotWriter) error {
+		require.NoError(t, writeRestored(w))
+		return io.ErrUnexpectedEOF
+	})
+	require.ErrorIs(t, err, io.ErrUnexpectedEOF)
+	_, err = Inspect(fsys, testDir)
+	require.ErrorIs(t, err, fs.ErrNotExist)
+}
+
+func TestRestoreFailsIfItsSnapshotIsNotDurable(t *testing.T) {
+	fsys, failure := vfs.NewMem(), errors.New("sync failed")
+	fsys.SetHook(func(op vfs.Op) error {
+		if op.Kind == vfs.OpSync && path.Dir(op.Name) == path.Join(testDir, snapshotDir) {
+			return failure
+		}
+		return nil
+	})
+	require.ErrorIs(t, Restore(fsys, testDir, restoredIdentity, restoredMark, writeRestored), failure)
+	_, err := Inspect(fsys, testDir)
+	require.ErrorIs(t, err, fs.ErrNotExist)
+}

@@ -16,3 +16,13 @@ func TestALoadedEntryKeepsFewOthersAlive(t *testing.T) {
 	require.Nil(t, first.Value())
 	runtime.KeepAlive(second)
 }
+
+func TestEntriesAboveTheSnapshotDoNotCountAsTail(t *testing.T) {
+	spans := entrySpans{
+		{seg: 0, end: 100, first: 1, last: 10},
+		{seg: 1, end: 100, first: 11, last: 20},
+		{seg: 2, end: 100, first: 21, last: 30},
+	}
+	require.EqualValues(t, 1, spans.firstToLoad(10, 100))
+	require.EqualValues(t, 11, spans.firstToLoad(10, 99))
+}

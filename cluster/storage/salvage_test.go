@@ -40,6 +40,9 @@ func TestSalvage(t *testing.T) {
 		"an overwrite":                {[]cluster.Append{run(3, 5, 1), run(4, 4, 2)}, 0, "[1 2] 2 4"},
 		"a record of lost entries":    {[]cluster.Append{run(3, 4, 1), hard(1, 3), lost}, 0, "[1 1] 3 9"},
 		"a snapshot not yet accepted": {[]cluster.Append{run(2, 4, 2)}, 0, "[] 2 4"},
+		"a lost vote after a commit": {
+			[]cluster.Append{run(3, 3, 1), hard(1, 3), hard(2, 3), run(4, 4, 2)}, 4, "[1 2] 3 4",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			fsys := newDir(t)
