@@ -272,3 +272,16 @@ func TestARareDelayOfTheOldLeaderEndsThePause(t *testing.T) {
 	c.run(3 * time.Second)
 	require.Zero(t, c.status(3).HandOverPauseNanos)
 }
+
+func TestAPauseContinuesIfTheOldLeaderIsNoLongerAMember(t *testing.T) {
+	s := newScenario(t, 3, realTicks)
+	s.campaign(1)
+	n := s.nodes[1].node
+	p := &n.health.pause
+	p.begin(SlowNode{ID: 4, Cause: SlowDisk})
+	for range proofIntervalsMax {
+		p.leftNanos -= n.config.intervalNanos()
+		n.endPauseIfProven(n.healthView())
+	}
+	require.Positive(t, p.leftNanos)
+}

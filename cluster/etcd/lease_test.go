@@ -11,6 +11,7 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -72,4 +73,27 @@ func TestAStreamOfKeepAlivesEndsAtAnyUnavailableOne(t *testing.T) {
 	n.requests <- 2
 	err := leaseService{service: &service{node: n}}.LeaseKeepAlive(n)
 	require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader)
+}
+
+// permittingNode lets the caller read every lease and key.
+type permittingNode struct{ storeNode }
+
+func (permittingNode) Linearize(context.Context) error            { return nil }
+func (permittingNode) Permit(context.Context, any) error          { return nil }
+func (permittingNode) MayUse(context.Context, uint64, bool) error { return nil }
+
+func TestAResponseInPartsHasTheKeysOfALease(t *testing.T) {
+	n := permittingNode{newStoreNode(t)}
+	n.apply(kv.Command{Kind: kv.GrantLease, Lease: 1, TTLMillis: 60_000})
+	n.apply(kv.Command{Kind: kv.Put, Key: []byte("k"), Lease: 1})
+	var r parts.Response
+	ctx := context.WithValue(t.Context(), partsKey{}, &r)
+	s := leaseService{service: &service{node: n, heldKeysMax: 1}}
+	shell, err := s.LeaseTimeToLive(ctx, &pb.LeaseTimeToLiveRequest{ID: 1, Keys: true})
+	require.NoError(t, err)
+	require.Empty(t, shell.Keys)
+	require.Len(t, r.Lists[shell].Parts, 1)
+	part, err := r.Lists[shell].Parts[0].Load()
+	require.NoError(t, err)
+	require.Equal(t, [][]byte{[]byte("k")}, part.(*pb.LeaseTimeToLiveResponse).Keys)
 }

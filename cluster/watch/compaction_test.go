@@ -169,3 +169,22 @@ func TestAWatchOfOneKeyResumesBelowTheFloor(t *testing.T) {
 		})
 	}
 }
+
+// The watcher could resume at the key's second change, but it has not been sent the first one.
+func TestAWatchEndsIfItsUnsentBatchIsCompacted(t *testing.T) {
+	w := newHubFixture(t, Options{RetainedBytesMax: 1})
+	w.m.Options().Knobs.HubStepChanges = 2
+	w.hub.Serve(w.m)
+	c := w.subscribe(Request{Key: []byte("a")})
+	w.settle()
+	w.apply(put("a", 1))
+	w.apply(&kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{
+		{Kind: kv.OpPut, Key: []byte("a")}, {Kind: kv.OpPut, Key: []byte("b")},
+	}}})
+	w.step() // it ends within the transaction
+	require.Len(t, w.hub.watchers[c.id].batch.changes, 2)
+	w.apply(put("b", 1000), put("b", 1000))
+	w.compactAll()
+	w.settle()
+	require.Empty(t, w.clients)
+}

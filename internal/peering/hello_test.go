@@ -78,3 +78,11 @@ func TestAHelloNeedsNoRecord(t *testing.T) {
 	h.Attach(nil, 2)
 	require.Zero(t, h.Report)
 }
+
+func TestATruncatedHelloIsAProtocolError(t *testing.T) {
+	encoded := appendHello(nil, &Hello{Version: ProtocolVersion, Cluster: "c", Node: 1, Target: 2})
+	for size := range len(cluster.Instance{}) { // the Hello of every release is longer
+		_, err := decodeHello(encoded[:size])
+		require.ErrorAs(t, err, new(*ProtocolError), "%d bytes", size)
+	}
+}
