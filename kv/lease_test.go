@@ -378,7 +378,8 @@ func TestTheKeysOfALeaseAreReadInPages(t *testing.T) {
 }
 
 func TestEachOfManyLeasesIsVisitedOnce(t *testing.T) {
-	table := leaseTable{records: make([]leaseRecord, 10_000)} // more than visit reads under one lock
+	// more than visit reads under one lock
+	table := leaseTable{records: make([]leaseRecord, 10_000)}
 	for slot := range table.records {
 		table.records[slot].id = uint64(slot + 1)
 	}
