@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	dto "github.com/prometheus/client_model/go"
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
@@ -17,6 +18,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/cluster/server"
 )
 
 // etcdSeries returns the series of etcd's port by name and label values, as in
@@ -210,4 +213,15 @@ func TestEtcdMetricsWhileTheEventLoopHangs(t *testing.T) {
 	hang.Store(true)
 	eventually(t, "the event loop hangs", hangs.Load)
 	require.Equal(t, 1.0, m.etcdSeries()["etcd_debugging_mvcc_keys_total"])
+}
+
+func TestTheNodesOwnWritesAreNoFailedProposals(t *testing.T) {
+	for owner, want := range map[any]float64{new(server.Request): 1, new(func(cluster.Reply)): 0} {
+		m, r := newEtcdMetrics(), new(replica.Response)
+		r.Kind, r.Owner, r.Reply.Outcome = replica.Write, owner, cluster.Unknown
+		m.observeFailure(r)
+		var got dto.Metric
+		require.NoError(t, m.failedProposals.Write(&got))
+		require.Equal(t, want, got.Counter.GetValue(), "%T", owner)
+	}
 }

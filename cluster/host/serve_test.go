@@ -312,3 +312,15 @@ func TestANodeStopsWhenItsDirectoryIsDeleted(t *testing.T) {
 	require.NoError(t, os.Remove(filepath.Join(g.members[0].dir, "IDENTITY")))
 	require.ErrorIs(t, g.members[0].awaitExit(), errDirectoryGone)
 }
+
+func TestStoppingAHostThatWaitsToBeReplacedEndsServe(t *testing.T) {
+	g := replacementGroup(t, 2, 0, nil)
+	g.members[1].wipe()
+	s := g.members[1].serve(true)
+	s.awaitWaiting("#a-lost-majority")
+	h := s.current.Load()
+	require.NoError(t, h.Stop(testContext(t)))
+	eventually(t, "Serve returns or continues", func() bool { return isClosed(s.done) || s.current.Load() != h })
+	require.True(t, s.current.Load() == h, "Serve has started another Host")
+	require.NoError(t, s.err)
+}

@@ -402,3 +402,16 @@ func TestCallsThatAreLateAtOnceHoldNothing(t *testing.T) {
 	_, err := g.kv().Get(background(t), &kvpb.GetRequest{Key: []byte("k")})
 	require.Equal(t, codes.OK, status.Code(err))
 }
+
+func TestAPublicCallMayArriveInSeveralFrames(t *testing.T) {
+	g := start(t, nil)
+	c := g.dialRaw(t, plain)
+	check := message(&healthpb.HealthCheckRequest{})
+	c.call(1, "/grpc.health.v1.Health/Check")
+	require.NoError(t, c.WriteData(1, false, check[:1]))
+	c.call(3, "/grpc.health.v1.Health/Check") // its response shows that the frame was read
+	require.NoError(t, c.WriteData(3, true, check))
+	require.Equal(t, map[uint32]callStatus{3: {code: codes.OK}}, c.readStatuses(1))
+	require.NoError(t, c.WriteData(1, true, check[1:]))
+	require.Equal(t, codes.OK, c.readStatuses(1)[1].code)
+}

@@ -128,7 +128,7 @@ func TestWhoMayDoWhatOnHTTP(t *testing.T) {
 	require.Equal(t, 4.0, testutil.ToFloat64(g.Metrics.Failures[kvpb.Reason_REASON_UNAUTHENTICATED]))
 	require.Equal(t, 6.0, testutil.ToFloat64(g.Metrics.Failures[kvpb.Reason_REASON_PERMISSION_DENIED]))
 	log := g.logged.String()
-	require.Contains(t, log, `msg="request denied"`)
+	require.Regexp(t, `msg="request denied".* request=\S`, log)
 	require.Contains(t, log, "caller=reader")
 	for _, secret := range []string{"/k", "the value", readerToken, writerToken, "nobody"} {
 		require.NotContains(t, log, secret)

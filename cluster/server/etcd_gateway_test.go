@@ -2,6 +2,7 @@ package server
 
 import (
 	"bufio"
+	"context"
 	"crypto/tls"
 	"encoding/base64"
 	"encoding/json"
@@ -17,6 +18,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
@@ -441,4 +444,34 @@ func TestUnfinishedRequestsOfHTTP2AreCounted(t *testing.T) {
 		more.Close()
 		g.requireNothingHeld()
 	})
+}
+
+func TestTheGatewayReservesTheDecodedSizeOfARequest(t *testing.T) {
+	_, g := startWithEtcd(t, nil)
+	reserved := make(chan int64, 1)
+	g.node.answerBy(func(r *Request) (cluster.Reply, bool) {
+		if r.Command.Kind == kv.Transaction {
+			reserved <- g.Arriving.Usage().Bytes
+		}
+		return cluster.Reply{}, false
+	})
+	const reads = 120
+	body := `{"success":[` + strings.Repeat(`{"request_range":{"key":"YQ==","limit":1}},`, reads) +
+		`{"request_put":{"key":"YQ=="}}]}`
+	r, text := post(t, "POST", "http://"+g.grpcAddr+"/v3/kv/txn", strings.NewReader(body))
+	require.Equal(t, http.StatusOK, r.StatusCode, text)
+	require.Greater(t, <-reserved, int64(2*reads*service.SubmessageBytes))
+	g.requireNothingHeld()
+}
+
+func TestStopWaitsForTheRequestsOfTheGateway(t *testing.T) {
+	_, g := startWithEtcd(t, func(o *Options) { o.RequestTimeout = waitTimeout })
+	g.node.hold(true)
+	body := putJSON("a", "1")
+	sendPartialRequest(t, g.grpcAddr,
+		fmt.Sprintf("POST /v3/kv/put HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s", len(body), body))
+	eventually(t, "queued", func() bool { return g.node.queued() == 1 })
+	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
+	defer cancel()
+	require.ErrorIs(t, g.Stop(ctx), context.DeadlineExceeded)
 }

@@ -1,6 +1,8 @@
 package server
 
 import (
+	"bufio"
+	"encoding/json"
 	"fmt"
 	"math"
 	"strings"
@@ -98,4 +100,23 @@ func TestACompactionEndsAResponseOfDeferredKeys(t *testing.T) {
 		require.False(t, frame.Header().Flags.Has(1) && frame.Header().StreamID == 1, "the response is complete")
 	}
 	etcd.requireNothingHeld()
+}
+
+func TestTheGatewaySendsADeferredRevisionAsOneLine(t *testing.T) {
+	smallBudget := func(o *Options) { o.BodyTimeout, o.SendingBytesMax = time.Hour, 2<<20+4*kib }
+	overEachProtocol(t, false, smallBudget, func(t *testing.T, g *gatewayClient) {
+		lines := bufio.NewReader(g.open("POST /v3/watch", `{"create_request":{"key":"YQ==","range_end":"eg=="}}`).Body)
+		_, err := lines.ReadString('\n') // the watch was created
+		require.NoError(t, err)
+		value := strings.Repeat("v", 1<<20) // fills a batch
+		g.node.answer(&Request{Kind: Write, Command: kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{
+			{Kind: kv.OpPut, Key: []byte("a"), Value: []byte(value)},
+			{Kind: kv.OpPut, Key: []byte("b"), Value: []byte(value)},
+		}}}})
+		line, err := lines.ReadBytes('\n')
+		require.NoError(t, err)
+		var r struct{ Result json.RawMessage }
+		require.NoError(t, json.Unmarshal(line, &r))
+		require.Equal(t, 2, strings.Count(string(r.Result), toBase64(value)))
+	})
 }

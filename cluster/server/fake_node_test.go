@@ -229,6 +229,9 @@ func (w *fakeWatcher) Next(ctx context.Context) (*watch.Batch, error) {
 		}
 		if w.first || len(b.Changes) > 0 || w.asked.Swap(false) {
 			w.first, b.Revision = false, w.revision
+			if ahead := w.changes; ahead.Next() && ahead.Change().ModRevision == w.revision {
+				b.More, b.Revision = true, w.revision-1
+			}
 			return b, nil
 		}
 		select {

@@ -119,3 +119,16 @@ func TestOnlySmallHTTPTransfersHaveDeadlines(t *testing.T) {
 		}
 	}
 }
+
+// panickingWriter panics between the reservation for a response and its first byte.
+type panickingWriter struct{ http.ResponseWriter }
+
+func (panickingWriter) WriteHeader(int) { panic(http.ErrAbortHandler) }
+
+func TestAnAbortedHTTPResponseReturnsItsReservation(t *testing.T) {
+	g := start(t, nil)
+	g.node.write("k", strings.Repeat("v", 200*kib))
+	w, r := panickingWriter{httptest.NewRecorder()}, httptest.NewRequest("GET", "/v1/k", nil)
+	require.PanicsWithValue(t, http.ErrAbortHandler, func() { g.HTTPHandler().ServeHTTP(w, r) })
+	require.Zero(t, g.Leaving.Usage().Bytes)
+}

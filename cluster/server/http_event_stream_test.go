@@ -74,3 +74,15 @@ func TestAQuietWatchRepeatsItsProgress(t *testing.T) {
 		require.Contains(t, line, want)
 	}
 }
+
+// Without an id, a browser that reconnects before the first change would miss those in between.
+func TestProgressSetsTheLastEventID(t *testing.T) {
+	g := start(t, nil)
+	g.put("b", "v")
+	_, events := g.get(background(t), "/watch?prefix=a", acceptEvents)
+	for _, want := range []string{"id: 1\n", "\n"} {
+		line, err := events.ReadString('\n')
+		require.NoError(t, err)
+		require.Equal(t, want, line)
+	}
+}

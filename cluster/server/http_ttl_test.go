@@ -126,3 +126,14 @@ func TestRepeatedPutWithTTL(t *testing.T) {
 		require.Equal(t, http.StatusOK, status(g, "GET /v1/a"))
 	})
 }
+
+// The key was not written, so the client may retry.
+func TestAPutWithTTLIsRefusedIfItsGrantIsUnknown(t *testing.T) {
+	g := start(t, nil)
+	g.node.answerBy(func(r *Request) (cluster.Reply, bool) {
+		return cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonExpired}, r.Command.Kind == kv.GrantLease
+	})
+	r, body := g.send("PUT /v1/a?ttl=10s", "", "v")
+	require.Equal(t, "NO_LEADER", problemOf(t, r, body).Reason)
+	require.Zero(t, g.node.machine.Stats().Keys)
+}

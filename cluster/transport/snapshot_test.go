@@ -70,6 +70,7 @@ func TestASnapshotArrivesWhole(t *testing.T) {
 		}
 	}
 	require.Equal(t, uint64(122), a.stats(2, Snapshot).SentFrames)
+	require.Greater(t, b.stats(1, Snapshot).ReceivedBytes, uint64(got.Len()))
 }
 
 // An append must get through while a snapshot is stuck.

@@ -229,3 +229,9 @@ func TestThePageNamesSlowAndReplacedNodes(t *testing.T) {
 	require.Contains(t, text(write(t, r, h)),
 		"Node 3 waits to be replaced It neither votes nor serves, because <b>damaged</b>.")
 }
+
+func TestAChartShowsItsNewestValue(t *testing.T) {
+	r, h := example()
+	h.Add(Sample{At: at(200), Reads: 731})
+	require.Contains(t, write(t, r, h), "<dd>731")
+}
