@@ -1,5 +1,5 @@
 # With the bug applicant-ignores-request of sim/bugs (without the setting, an applicant does not learn that an operator has asked for it)
-# this run fails the check "liveness".
+# this run fails the check "replacement".
 version: 1
 seed: 3
 profile: standard

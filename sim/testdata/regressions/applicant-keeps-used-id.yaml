@@ -1,5 +1,5 @@
 # With the bug applicant-keeps-used-id of sim/bugs (an applicant whose random id a member has waits permanently)
-# this run fails the check "liveness".
+# this run fails the check "replacement".
 version: 1
 seed: 50
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug applied-index-kept of sim/bugs (a restarted node takes its commit index for applied, though its data is the snapshot's)
-# this life fails the check "state".
+# this life fails the check "panic".
 version: 1
 seed: 1
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug apply-waits-for-tick of sim/bugs (a node with entries left to apply asks for no further step, and continues at the next tick)
-# this run fails the check "applied".
+# this run fails the check "panic".
 version: 1
 seed: 13
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug bulk-index-revives-keys of sim/bugs (keys that were created and deleted during a load enter the B-tree as live ones)
-# this run fails the check "restore".
+# this run fails the check "panic".
 version: 1
 seed: 1
 profile: standard

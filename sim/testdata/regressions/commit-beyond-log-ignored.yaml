@@ -1,5 +1,5 @@
 # With the bug commit-beyond-log-ignored of sim/bugs (a node that lost acknowledged entries drops the heartbeats that show it, and stays)
-# this life fails the check "liveness".
+# this life fails the check "patience".
 version: 1
 seed: 241
 profile: standard

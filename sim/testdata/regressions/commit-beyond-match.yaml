@@ -1,5 +1,5 @@
 # With the bug commit-beyond-match of sim/bugs (a heartbeat tells a follower a commit index beyond what its log is known to share)
-# this life fails the check "panic".
+# this life fails the check "fatal".
 version: 1
 seed: 15
 profile: standard

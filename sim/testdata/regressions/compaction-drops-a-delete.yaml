@@ -1,5 +1,5 @@
 # With the bug compaction-drops-a-delete of sim/bugs (a delete that is just above the floor of the history is taken for forgotten)
-# this run fails the check "watch".
+# this run fails the check "liveness".
 version: 1
 seed: 4
 profile: standard

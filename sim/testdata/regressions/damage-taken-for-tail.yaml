@@ -1,5 +1,5 @@
 # With the bug damage-taken-for-tail of sim/bugs (damage below what was durable is taken for a torn tail, and cut off with all behind it)
-# this life fails the check "rot".
+# this life fails the check "rot, under seed 81".
 version: 1
 seed: 70
 profile: standard

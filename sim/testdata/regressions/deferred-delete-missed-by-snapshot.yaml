@@ -1,5 +1,5 @@
 # With the bug deferred-delete-missed-by-snapshot of sim/bugs (a snapshot or backup contains the keys of a large delete that have no tombstones yet)
-# this run fails the check "backup".
+# this run fails the check "panic".
 version: 1
 seed: 2
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug deferred-delete-missed-by-write of sim/bugs (a write finds a key that a large delete has removed, until the key has its tombstone)
-# this run fails the check "state".
+# this run fails the check "panic".
 version: 1
 seed: 93
 profile: standard

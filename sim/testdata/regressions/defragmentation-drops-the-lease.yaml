@@ -1,5 +1,5 @@
 # With the bug defragmentation-drops-the-lease of sim/bugs (defragmentation copies a version that shares its value, without its lease)
-# this run fails the check "state".
+# this run fails the check "panic, under seed 203".
 version: 1
 seed: 202
 profile: standard

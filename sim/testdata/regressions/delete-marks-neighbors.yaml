@@ -1,5 +1,5 @@
 # With the bug delete-marks-neighbors of sim/bugs (keys that are deleted together are assumed to be neighbors in their leaf of the index)
-# this run fails the check "replay".
+# this run fails the check "panic".
 version: 1
 seed: 21
 profile: standard

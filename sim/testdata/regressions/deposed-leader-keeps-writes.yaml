@@ -1,5 +1,5 @@
 # With the bug deposed-leader-keeps-writes of sim/bugs (a deposed leader whose disk hangs keeps its writes waiting until their deadline)
-# this run fails the check "stall".
+# this run fails the check "panic".
 version: 1
 seed: 19
 profile: standard

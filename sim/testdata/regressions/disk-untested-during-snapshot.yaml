@@ -1,5 +1,5 @@
 # With the bug disk-untested-during-snapshot of sim/bugs (an idle leader that sends a snapshot does not notice that its disk hangs)
-# this run fails the check "stall".
+# this run fails the check "panic".
 version: 1
 seed: 20
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug disk-untested-while-saving of sim/bugs (an idle leader does not notice that its disk hangs while it writes the snapshot that followers need)
-# this run fails the check "liveness".
+# this run fails the check "panic".
 version: 1
 seed: 53000011763
 profile: standard

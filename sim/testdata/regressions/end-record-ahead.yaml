@@ -1,5 +1,5 @@
 # With the bug end-record-ahead of sim/bugs (the record of the log's end names bytes that are not durable)
-# this run fails the check "rot".
+# this run fails the check "panic".
 version: 1
 seed: 3
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug end-record-created-late of sim/bugs (a segment requires the record of the log's end before that exists)
-# this run fails the check "start".
+# this run fails the check "panic".
 version: 1
 seed: 134
 profile: standard

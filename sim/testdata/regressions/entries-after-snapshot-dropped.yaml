@@ -1,5 +1,5 @@
 # With the bug entries-after-snapshot-dropped of sim/bugs (a leader drops the entries that follow a snapshot in transit)
-# this run fails the check "economy".
+# this run fails the check "panic".
 version: 1
 seed: 9
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug epoch-reused of sim/bugs (a restarted node goes on under the epoch of its last start)
-# this life fails the check "panic".
+# this life fails the check "fatal".
 version: 1
 seed: 1
 profile: standard

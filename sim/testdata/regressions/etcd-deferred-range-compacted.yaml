@@ -1,5 +1,5 @@
 # With the bug etcd-deferred-range-compacted of sim/bugs (a range of the newest revision fails as compacted if a compaction comes while its keys are measured)
-# this run fails the check "etcd".
+# this run fails the check "etcd, under seed 28".
 version: 1
 seed: 2
 profile: standard

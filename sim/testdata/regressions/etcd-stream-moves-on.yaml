@@ -1,5 +1,5 @@
 # With the bug etcd-stream-moves-on of sim/bugs (each message of a RangeStream is read at the newest revision)
-# this run fails the check "etcd".
+# this run fails the check "etcd, under seed 232".
 version: 1
 seed: 231
 profile: etcd

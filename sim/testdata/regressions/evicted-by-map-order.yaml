@@ -1,5 +1,5 @@
 # With the bug evicted-by-map-order of sim/bugs (which session is evicted depends on the order of a map)
-# this life fails the check "state".
+# this life fails the check "replay".
 version: 1
 seed: 8
 profile: standard

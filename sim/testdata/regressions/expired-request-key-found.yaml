@@ -1,5 +1,5 @@
 # With the bug expired-request-key-found of sim/bugs (an expired request key stays in the index, so that a later request gets its result)
-# this run fails the check "replay".
+# this run fails the check "panic".
 version: 1
 seed: 62
 profile: standard

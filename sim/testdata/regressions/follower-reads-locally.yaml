@@ -1,5 +1,5 @@
 # With the bug follower-reads-locally of sim/bugs (a follower answers a linearizable read from what it knows to be committed)
-# this run fails the check "read".
+# this run fails the check "promptness".
 version: 1
 seed: 1
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug forwarded-without-timeout of sim/bugs (a forwarded request loses its deadline)
-# this run fails the check "forward".
+# this run fails the check "panic".
 version: 1
 seed: 2
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug fsync-error-ignored of sim/bugs (an fsync that fails is taken for one that did its work)
-# this life fails the check "durability".
+# this life fails the check "panic".
 version: 1
 seed: 3
 profile: standard

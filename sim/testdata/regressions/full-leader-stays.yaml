@@ -1,5 +1,5 @@
 # With the bug full-leader-stays of sim/bugs (a leader whose disk is full keeps leading, although a quorum has room)
-# this run fails the check "slowness".
+# this run fails the check "panic".
 version: 1
 seed: 1
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug full-table-drops-reply of sim/bugs (a request that finds the table of pending ones full gets no answer)
-# this life fails the check "requests".
+# this life fails the check "panic".
 version: 1
 seed: 1
 profile: standard

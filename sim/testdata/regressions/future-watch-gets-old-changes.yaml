@@ -1,5 +1,5 @@
 # With the bug future-watch-gets-old-changes of sim/bugs (a watch from a revision that does not exist yet gets the changes before it)
-# this run fails the check "watch".
+# this run fails the check "panic".
 version: 1
 seed: 2
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug hub-sends-half-a-revision of sim/bugs (the hub sends what it has at the end of a step, in the middle of a revision)
-# this run fails the check "watch".
+# this run fails the check "panic".
 version: 1
 seed: 4
 profile: standard

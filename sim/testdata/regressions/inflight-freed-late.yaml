@@ -1,5 +1,5 @@
 # With the bug inflight-freed-late of sim/bugs (the last message that was answered still counts as under way)
-# this run fails the check "liveness".
+# this run fails the check "promptness".
 version: 1
 seed: 5
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug late-append-truncates of sim/bugs (a late append removes the entries that came after it)
-# this run fails the check "durability".
+# this run fails the check "fatal".
 version: 1
 seed: 141
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug leader-removes-itself of sim/bugs (a leader of two commits its own removal, and the other one needs its vote to learn of it)
-# this run fails the check "members".
+# this run fails the check "panic".
 version: 1
 seed: 9
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug leaf-split-under-a-snapshot of sim/bugs (a full leaf is split in place, though a snapshot is reading it)
-# this run fails the check "state".
+# this run fails the check "snapshot, under seed 298".
 version: 1
 seed: 288
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug learner-keeps-silent-leader of sim/bugs (a learner that is cut off keeps its leader, and refuses commands because of that leader's release)
-# this run fails the check "liveness".
+# this run fails the check "panic".
 version: 1
 seed: 499
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug lease-kept-in-transfer of sim/bugs (a lease is kept while the leadership is handed over)
-# this life fails the check "lease".
+# this life fails the check "panic".
 version: 1
 seed: 264
 profile: standard

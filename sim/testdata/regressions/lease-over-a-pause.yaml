@@ -1,5 +1,5 @@
 # With the bug lease-over-a-pause of sim/bugs (a lease is judged by the monotonic clock alone, which stood still while the virtual machine was paused)
-# this life fails the check "read".
+# this life fails the check "lease".
 version: 1
 seed: 114
 profile: standard

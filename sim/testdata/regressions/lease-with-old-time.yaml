@@ -1,5 +1,5 @@
 # With the bug lease-with-old-time of sim/bugs (a lease is judged by the time of an earlier step)
-# this life fails the check "read".
+# this life fails the check "lease".
 version: 1
 seed: 1
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug log-cache-keeps-pinned-tail of sim/bugs (the log cache is trimmed only to the bounds for a snapshot in progress)
-# this run fails the check "bounds".
+# this run fails the check "panic".
 version: 1
 seed: 3
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug lost-end-record-accepted of sim/bugs (a node starts without the record of its log's end)
-# this run fails the check "rot".
+# this run fails the check "rot, under seed 440".
 version: 1
 seed: 435
 profile: standard

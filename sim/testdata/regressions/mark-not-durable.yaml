@@ -1,5 +1,5 @@
 # With the bug mark-not-durable of sim/bugs (the log's segments go before the snapshot mark that makes them void is durable)
-# this life fails the check "start".
+# this life fails the check "durability".
 version: 1
 seed: 239
 profile: standard

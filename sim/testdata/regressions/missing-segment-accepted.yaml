@@ -1,5 +1,5 @@
 # With the bug missing-segment-accepted of sim/bugs (a node starts without its newest segment)
-# this run fails the check "rot".
+# this run fails the check "panic".
 version: 1
 seed: 282
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug old-suffix-recovered of sim/bugs (recovery puts entries in their places and never cuts what stood behind those that were replaced)
-# this run fails the check "log matching".
+# this run fails the check "panic".
 version: 1
 seed: 46
 profile: standard

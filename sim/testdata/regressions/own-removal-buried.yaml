@@ -1,5 +1,5 @@
 # With the bug own-removal-buried of sim/bugs (a new leader of two adds to its log behind its own removal, and the other one is never elected)
-# this run fails the check "lease".
+# this run fails the check "panic".
 version: 1
 seed: 125
 profile: standard

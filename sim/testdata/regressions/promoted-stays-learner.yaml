@@ -1,5 +1,5 @@
 # With the bug promoted-stays-learner of sim/bugs (a promoted member is still treated as a learner)
-# this run fails the check "commit".
+# this run fails the check "patience".
 version: 1
 seed: 20
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug proposal-waits-for-next-step of sim/bugs (a new entry is neither written nor sent until some other event steps the node)
-# this run fails the check "promptness".
+# this run fails the check "panic".
 version: 1
 seed: 1
 profile: standard

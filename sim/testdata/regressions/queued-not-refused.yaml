@@ -1,5 +1,5 @@
 # With the bug queued-not-refused of sim/bugs (a node that loses the leadership forgets the requests that wait for an entry)
-# this life fails the check "requests".
+# this life fails the check "panic".
 version: 1
 seed: 17
 profile: standard

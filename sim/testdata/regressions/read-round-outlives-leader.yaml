@@ -1,5 +1,5 @@
 # With the bug read-round-outlives-leader of sim/bugs (after a change of leader, reads wait for the round that went to the old one)
-# this run fails the check "promptness".
+# this run fails the check "panic".
 version: 1
 seed: 4
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug removal-undone of sim/bugs (a start removes a segment, and a loss of power brings it back, before a hole)
-# this run fails the check "disk".
+# this run fails the check "panic".
 version: 1
 seed: 1
 profile: standard

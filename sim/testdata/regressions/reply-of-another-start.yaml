@@ -1,5 +1,5 @@
 # With the bug reply-of-another-start of sim/bugs (an entry is matched to its request by node and number, whichever start of the node proposed it, and a new leader proposes at once)
-# this life fails the check "answer".
+# this life fails the check "panic".
 version: 1
 seed: 366
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug retry-reads-other-branch of sim/bugs (the response to a repeated transaction is that of the branch to which its compares lead by now)
-# this run fails the check "linearizability".
+# this run fails the check "answer".
 version: 1
 seed: 70
 profile: standard

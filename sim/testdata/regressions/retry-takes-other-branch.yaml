@@ -1,5 +1,5 @@
 # With the bug retry-takes-other-branch of sim/bugs (a repeated transaction is applied once more if its compares lead to the other branch by now)
-# this run fails the check "answer".
+# this run fails the check "replay".
 version: 1
 seed: 233
 profile: standard

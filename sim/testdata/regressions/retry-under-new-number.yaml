@@ -1,5 +1,5 @@
 # With the bug retry-under-new-number of sim/bugs (a client that sends a write again gives it a new number)
-# this run fails the check "liveness".
+# this run fails the check "exactly once".
 version: 1
 seed: 8
 profile: standard

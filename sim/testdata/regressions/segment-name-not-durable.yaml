@@ -1,5 +1,5 @@
 # With the bug segment-name-not-durable of sim/bugs (the directory is not synced after a segment gets its name)
-# this life fails the check "durability".
+# this life fails the check "panic".
 version: 1
 seed: 1
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug session-opened-twice of sim/bugs (a session that is opened again under its nonce is another one)
-# this life fails the check "answer".
+# this life fails the check "panic".
 version: 1
 seed: 14
 profile: standard

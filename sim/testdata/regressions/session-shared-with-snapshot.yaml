@@ -1,5 +1,5 @@
 # With the bug session-shared-with-snapshot of sim/bugs (the results that a snapshot is reading change under it)
-# this run fails the check "state".
+# this run fails the check "snapshot".
 version: 1
 seed: 32
 profile: standard

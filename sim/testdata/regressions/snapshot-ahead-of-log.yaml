@@ -1,5 +1,5 @@
 # With the bug snapshot-ahead-of-log of sim/bugs (a snapshot is saved before the log is durable up to its index)
-# this run fails the check "durability".
+# this run fails the check "panic".
 version: 1
 seed: 3
 profile: standard

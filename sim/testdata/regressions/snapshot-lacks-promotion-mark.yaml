@@ -1,5 +1,5 @@
 # With the bug snapshot-lacks-promotion-mark of sim/bugs (a snapshot does not record that a successor is to be promoted)
-# this run fails the check "readiness".
+# this run fails the check "panic".
 version: 1
 seed: 3
 profile: standard

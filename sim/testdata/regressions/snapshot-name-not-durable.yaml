@@ -1,5 +1,5 @@
 # With the bug snapshot-name-not-durable of sim/bugs (the directory is not synced after a snapshot gets its name)
-# this run fails the check "start".
+# this run fails the check "panic".
 version: 1
 seed: 1
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug snapshot-not-synced of sim/bugs (a snapshot gets its name before its contents are durable)
-# this life fails the check "start".
+# this life fails the check "panic".
 version: 1
 seed: 16
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug snapshot-pin-ignored of sim/bugs (a key that is deleted while a snapshot is written is missing there)
-# this run fails the check "start".
+# this run fails the check "state".
 version: 1
 seed: 59
 profile: standard

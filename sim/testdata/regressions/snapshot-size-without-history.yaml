@@ -1,5 +1,5 @@
 # With the bug snapshot-size-without-history of sim/bugs (disk space is planned for a snapshot of the live keys, although it holds the history too)
-# this run fails the check "economy".
+# this run fails the check "panic".
 version: 1
 seed: 21
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug snapshot-without-results of sim/bugs (a snapshot keeps the sessions, but not what their requests came to)
-# this life fails the check "state".
+# this life fails the check "restore".
 version: 1
 seed: 1
 profile: standard

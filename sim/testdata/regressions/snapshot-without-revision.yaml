@@ -1,5 +1,5 @@
 # With the bug snapshot-without-revision of sim/bugs (a restored machine counts revisions from 0 again)
-# this life fails the check "state".
+# this life fails the check "panic".
 version: 1
 seed: 1
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug snapshot-without-sessions of sim/bugs (a snapshot lacks the session table)
-# this life fails the check "state".
+# this life fails the check "restore".
 version: 1
 seed: 1
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug switch-assumes-silent-member of sim/bugs (a member that has not reported its format version counts as upgraded)
-# this run fails the check "release".
+# this run fails the check "release, under seed 215".
 version: 1
 seed: 188
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug transfer-never-aborted of sim/bugs (a leader never gives up on the successor that it named)
-# this run fails the check "liveness".
+# this run fails the check "promptness".
 version: 1
 seed: 55
 profile: standard

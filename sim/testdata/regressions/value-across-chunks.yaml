@@ -1,5 +1,5 @@
 # With the bug value-across-chunks of sim/bugs (a restore keeps the start of a value in its chunk, whose buffer is reused for the rest)
-# this run fails the check "rot".
+# this run fails the check "restore, under seed 54".
 version: 1
 seed: 51
 profile: standard

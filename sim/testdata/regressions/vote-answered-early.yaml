@@ -1,5 +1,5 @@
 # With the bug vote-answered-early of sim/bugs (a vote is given before it is durable)
-# this life fails the check "vote".
+# this life fails the check "durability".
 version: 1
 seed: 211
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug vote-asked-early of sim/bugs (a candidate asks for votes before its own term and vote are durable)
-# this life fails the check "term".
+# this life fails the check "panic".
 version: 1
 seed: 3
 profile: standard

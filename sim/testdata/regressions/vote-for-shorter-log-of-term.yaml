@@ -1,5 +1,5 @@
 # With the bug vote-for-shorter-log-of-term of sim/bugs (a vote is given to a candidate whose log ends in the same term and is shorter)
-# this run fails the check "leader completeness".
+# this run fails the check "vote".
 version: 1
 seed: 154
 profile: standard

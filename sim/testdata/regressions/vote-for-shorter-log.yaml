@@ -1,5 +1,5 @@
 # With the bug vote-for-shorter-log of sim/bugs (a vote is given to a candidate whose log lacks entries)
-# this life fails the check "leader completeness".
+# this life fails the check "vote".
 version: 1
 seed: 135
 profile: standard

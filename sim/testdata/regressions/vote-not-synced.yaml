@@ -1,5 +1,5 @@
 # With the bug vote-not-synced of sim/bugs (only entries and snapshots ask for a sync, term and vote do not)
-# this life fails the check "term".
+# this life fails the check "durability".
 version: 1
 seed: 39
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug vote-without-patience of sim/bugs (a node that answered a heartbeat gives its vote to another before a lease that counts on it has ended)
-# this run fails the check "patience".
+# this run fails the check "patience, under seed 135".
 version: 1
 seed: 132
 profile: standard

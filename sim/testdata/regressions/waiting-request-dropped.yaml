@@ -1,5 +1,5 @@
 # With the bug waiting-request-dropped of sim/bugs (a turn that reaches its limit of work drops a waiting request, which then waits for its deadline)
-# this run fails the check "requests".
+# this run fails the check "panic".
 version: 1
 seed: 8
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug waiting-requests-wait-for-tick of sim/bugs (requests that wait for a leader are dispatched at the next tick, not when it is known)
-# this run fails the check "promptness".
+# this run fails the check "panic".
 version: 1
 seed: 26
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug withdrawn-forward-keeps-bytes of sim/bugs (the bytes of a withdrawn request stay counted, so that an empty queue is overloaded in the end)
-# this run fails the check "bounds".
+# this run fails the check "panic".
 version: 1
 seed: 1
 profile: standard

@@ -1,5 +1,5 @@
 # With the bug withdrawn-forward-sent of sim/bugs (a withdrawn request stays in the queue, and is sent)
-# this run fails the check "forward".
+# this run fails the check "panic".
 version: 1
 seed: 6
 profile: standard
