@@ -83,7 +83,7 @@ func drawSetup(p *faults.Plan, without []string) *setup {
 			SwitchOneIn: pick[uint64](r, 5, 20, 100), SleepOneIn: pick[uint64](r, 20, 200), SleepMax: time.Millisecond,
 		},
 	}
-	s.workloads = workloads.Draw(r, s.tls, s.access)
+	s.workloads = workloads.Draw(r, rand.New(rand.NewPCG(p.Seed, 4)), s.tls, s.access)
 	// Chaos's watches, leases and locks expect that a healthy cluster refuses nothing.
 	s.tight = r.IntN(2) == 0 && !slices.Contains(s.workloads, "coordination")
 	s.workloads = slices.DeleteFunc(s.workloads, func(name string) bool { return slices.Contains(without, name) })

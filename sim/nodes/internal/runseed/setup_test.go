@@ -28,3 +28,11 @@ func TestSeedsDrawValidPlansAndEveryWorkload(t *testing.T) {
 	}
 	require.Len(t, drawn, len(workloads.Names()))
 }
+
+// A saved plan has only the seed of its settings. These are the values of commit 164342e3.
+func TestOlderPlansKeepTheirSettings(t *testing.T) {
+	for seed, want := range map[uint64][]any{1: {true, "forward"}, 5: {false, "auto"}, 10: {false, "auto"}} {
+		s := drawSetup(drawPlan(seed), nil)
+		require.Equal(t, want, []any{s.tight, s.config.Server.Writes}, "seed %d", seed)
+	}
+}

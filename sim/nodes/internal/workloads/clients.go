@@ -75,7 +75,11 @@ var all = []workload{
 	{"logins", 50, true, (*Clients).runLogins},
 	{"revocation", 50, false, (*Clients).runRevocation},
 	{"certificates", 50, false, (*Clients).runCertificates},
-	// See runseed/conditions.go for these. They are workloads so that shrinking can drop them.
+}
+
+// conditions are applied in runseed/conditions.go. They are workloads so that shrinking can drop
+// them.
+var conditions = []workload{
 	{"slow-steps", 40, false, nil},
 	{"slow-loops", 50, true, nil},
 	{"short-timeouts", 50, true, nil},
@@ -84,8 +88,12 @@ var all = []workload{
 }
 
 // Draw returns the names of random workloads for a cluster with or without TLS and an access list.
-func Draw(r *rand.Rand, tls, access bool) (names []string) {
-	for _, w := range all {
+// The conditions have random numbers of their own, so that older saved plans keep their settings.
+func Draw(r, forConditions *rand.Rand, tls, access bool) (names []string) {
+	for i, w := range slices.Concat(all, conditions) {
+		if i == len(all) {
+			r = forConditions
+		}
 		switch {
 		case r.IntN(100) >= w.percent, w.heavy && slices.Contains(names, "coordination"):
 		case !access && slices.Contains([]string{"intruder", "logins", "revocation"}, w.name):
@@ -99,7 +107,7 @@ func Draw(r *rand.Rand, tls, access bool) (names []string) {
 
 // Names returns the names of all workloads.
 func Names() (names []string) {
-	for _, w := range all {
+	for _, w := range slices.Concat(all, conditions) {
 		names = append(names, w.name)
 	}
 	return names
