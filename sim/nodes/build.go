@@ -107,7 +107,9 @@ func (c *command) compile(ctx context.Context, sources map[string]string, v vari
 	if err := os.WriteFile(overlayPath, text, 0o644); err != nil {
 		return "", err
 	}
-	if len(sources) > 0 {
+	if os.Getenv(mutant.OverlayVariable) != "" {
+		v.suffix += "-mutants"
+	} else if len(sources) > 0 {
 		v.suffix += "-bugs"
 	}
 	binary := filepath.Join(binDir, "runseed"+selectedEngine().suffix+v.suffix)

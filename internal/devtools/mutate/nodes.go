@@ -29,12 +29,12 @@ var (
 
 // buildNodes lets `make sim-nodes` build the worker, since that needs the patched runtime.
 func (e *experiment) buildNodes(ctx context.Context) error {
-	c := exec.CommandContext(ctx, "make", "sim-nodes", "ARGS=--from 1 --seeds 2")
+	c := exec.CommandContext(ctx, "make", "sim-nodes", "ENGINE=etcd-raft", "ARGS=--from 1 --seeds 2")
 	c.Env = append(c.Environ(), mutant.OverlayVariable+"="+e.overlay)
 	if out, err := c.CombinedOutput(); err != nil {
 		return fmt.Errorf("make sim-nodes: %w\n%s", err, out)
 	}
-	binary, err := os.ReadFile("bin/sim-nodes/runseed-bugs")
+	binary, err := os.ReadFile("bin/sim-nodes/runseed-mutants")
 	if err != nil {
 		return err
 	}
