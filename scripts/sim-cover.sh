@@ -22,13 +22,21 @@ while [ $# -gt 0 ]; do
 	flag=$1
 	shift
 	case $flag in
+	--) ;;
 	--*) set -- "${flag#-}" "$@" ;;
 	-h | -help) echo "$usage"; exit ;;
-	-again | -again=true) again=true ;;
-	-again=false) again=false ;;
+	-again | -again=1 | -again=[tT]*) again=true ;;
+	-again=0 | -again=[fF]*) again=false ;;
 	-*=*) set -- "${flag%%=*}" "${flag#*=}" "$@" ;;
-	-from | -seeds | -workers) flags="$flags -$flag ${1?$flag needs a number}"; shift ;;
-	-list) list=${1?$flag needs a package}; shift ;;
+	-from | -seeds | -workers)
+		case ${1:-} in '' | *[!0-9]*) fail "$flag needs a number" ;; esac
+		[ "$flag" = -from ] || [ "$1" -gt 0 ] || fail "$flag is at least 1"
+		flags="$flags -$flag $1"
+		shift ;;
+	-list)
+		[ $# -gt 0 ] || fail "-list needs a package, or all"
+		list=$1
+		shift ;;
 	*) fail "$flag is unknown; $usage" ;;
 	esac
 done
@@ -52,16 +60,25 @@ if ! $again; then
 fi
 [ -f $profile ] || fail "$profile does not exist; run without -again first"
 
-# A line of the profile is "FILE:START,END STATEMENTS EXECUTED". No node runs deprecated*.go.
-blocks() { sed -n -e '/\/deprecated/d' -e "s|^github.com/lockstepdb/lockstep/\($1/[^/]*\)\$|\1|p" $profile; }
+# report PACKAGE list|row. A line of the profile is "FILE:LINE.COLUMN,END STATEMENTS EXECUTED". No
+# node runs deprecated*.go, and invariants*.go has only assertions. The only reason for a remaining
+# statement is that it panics.
+report() {
+	sed -n "s|^github.com/lockstepdb/lockstep/\($1/[^/:]*\):\([0-9]*\)[^ ]*|\1 \2|p" $profile |
+		awk -v name="$1" -v mode="$2" '
+		$1 ~ /\/invariants/ || $3 == 0 { next }
+		$1 ~ /\/deprecated/ { deprecated += $3; next }
+		{ all += $3 }
+		$4 > 0 { ran += $3; next }
+		$1 != file { file = $1; n = 0; while ((getline text < file) > 0) source[++n] = text; close(file) }
+		source[$2 + 1] !~ /^\t*panic\(/ { unexplained += $3 }
+		mode == "list" { text = source[$2]; sub(/^\t*/, "", text); printf "%s:%d (%d): %.70s\n", $1, $2, $3, text }
+		END { if (mode == "row") printf "%-17s %10d %8.1f%% %10d %17d %24d\n",
+			name, all, 100 * ran / all, all - ran, unexplained, deprecated }'
+}
 
-for package in $listed; do
-	blocks "$package" | awk '$2 > 0 && $3 == 0 { print $1 }'
-done
-echo "package           statements  executed  remaining"
-for package in $packages; do
-	blocks "$package" | awk -v name="$package" '{ all += $2 } $3 > 0 { ran += $2 }
-		END { printf "%-17s %10d %8.1f%% %10d\n", name, all, 100 * ran / all, all - ran }'
-done
+for package in $listed; do report "$package" list; done
+echo "package           statements  executed  remaining  without a reason  deprecated, not counted"
+for package in $packages; do report "$package" row; done
 echo "See what remains: go tool cover -html $profile"
 exit $status
