@@ -123,7 +123,7 @@ func (p *process) emitApplicant(what string) {
 
 // onInquiry is a round of an applicant: it greets its peers, and exits if it has no reason to wait.
 func onInquiry(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if p.incarnation != ev.b {
 		return
 	}
@@ -177,7 +177,7 @@ func (p *process) verifyAsApplicant(h *peering.Hello) error {
 
 // onApplicantAccepted sets the old files aside, creates the successor's directory, and starts it.
 func onApplicantAccepted(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if p.incarnation != ev.b || p.deferIfBlocked(ev) || !p.observeDirectory() {
 		return
 	}

@@ -96,7 +96,7 @@ func (v volume) descriptorError(op, name string) error {
 
 // onDiskCheck measures free disk space periodically, as package host does.
 func onDiskCheck(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if !p.isRunning(ev.b) {
 		return
 	}

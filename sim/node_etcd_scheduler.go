@@ -68,6 +68,7 @@ func onEtcdWake(w *World, ev *event) {
 		w.reschedule(ev, pausePollNanos)
 		return
 	}
+	w.running = s.p
 	for i := 0; i < len(k.tasks); i++ {
 		if t := k.tasks[i]; t.poll() {
 			s.call, s.task = k, t

@@ -89,7 +89,7 @@ func (f *formation) observe(h *peering.Hello) {
 
 // onMeetingDue sends a founding node's greeting.
 func onMeetingDue(w *World, ev *event) {
-	p, m := w.process(ev.a), ev.arg.(*meeting)
+	p, m := w.processOf(ev), ev.arg.(*meeting)
 	if p.incarnation != ev.b || m.dueAt == 0 || m.dueAt > w.now || p.deferIfBlocked(ev) {
 		return
 	}
@@ -100,7 +100,7 @@ func onMeetingDue(w *World, ev *event) {
 
 // onGreetingArrival lets a founding node answer a greeting, even if its sender has crashed since.
 func onGreetingArrival(w *World, ev *event) {
-	p, m := w.process(ev.a), ev.arg.(*meeting)
+	p, m := w.processOf(ev), ev.arg.(*meeting)
 	q, greeting := w.atAddress(m.node), m.packet
 	delay := w.network.latency(q.number, p.number)
 	switch m.packet = nil; {
@@ -123,7 +123,7 @@ func onGreetingArrival(w *World, ev *event) {
 
 // onGreetingAnswered ends a handshake with a founding node, and schedules the next one.
 func onGreetingAnswered(w *World, ev *event) {
-	p, m := w.process(ev.a), ev.arg.(*meeting)
+	p, m := w.processOf(ev), ev.arg.(*meeting)
 	if p.incarnation != ev.b || p.deferIfBlocked(ev) {
 		return
 	}
@@ -164,7 +164,7 @@ func (f *formation) poll() {
 
 // onFormationPoll starts the node if the cluster has formed.
 func onFormationPoll(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if p.incarnation != ev.b || p.deferIfBlocked(ev) {
 		return
 	}

@@ -188,7 +188,7 @@ const handshakeRetryNanos = 500_000_000
 // onHandshakeRetry connects a process with its peers in both directions. It repeats itself while a
 // fault prevents that.
 func onHandshakeRetry(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if p.incarnation != ev.b {
 		return
 	}
@@ -238,7 +238,7 @@ func (p *process) acceptsPeer(of cluster.Introduction) bool {
 // onPing verifies the connected peers again, as the transport does at each ping, and ends the links
 // of those that were removed.
 func onPing(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if !p.isRunning(ev.b) {
 		return
 	}
@@ -260,7 +260,7 @@ func onPing(w *World, ev *event) {
 
 // onFatalRefusal stops a process that a peer has refused permanently.
 func onFatalRefusal(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if p.incarnation != ev.b {
 		return
 	}

@@ -38,7 +38,7 @@ func (p *process) prepareSegment() {
 
 // onSegmentPrepared creates the next segment's file.
 func onSegmentPrepared(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) || !p.recordEnd() {
 		return
 	}
@@ -68,7 +68,7 @@ func (p *process) compactLog(index uint64) {
 
 // onLogCompacted performs the scheduled compaction.
 func onLogCompacted(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) || !p.recordEnd() {
 		return
 	}

@@ -33,7 +33,7 @@ func (p *process) isWriting() bool { return len(p.writing) > 0 }
 // onWriteDone performs a log write when its simulated latency has passed. All of the write's disk
 // operations happen at this moment.
 func onWriteDone(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) {
 		return
 	}
@@ -77,7 +77,7 @@ func (p *process) scheduleSeal() {
 // onSealTimer seals the log if it has been idle for long enough: it appends a record that proves to
 // recovery that the last write was synced.
 func onSealTimer(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	switch {
 	case !p.isRunning(ev.b) || p.deferIfDiskHangs(ev):
 	case p.isWriting() || p.paused > 0 || w.now < p.sealAt:
@@ -107,7 +107,7 @@ func (p *process) reportPersisted(id uint64) {
 }
 
 func onPersisted(w *World, ev *event) {
-	if p := w.process(ev.a); p.isRunning(ev.b) {
+	if p := w.processOf(ev); p.isRunning(ev.b) {
 		p.enqueue(ev.arg.(cluster.Event))
 	}
 }

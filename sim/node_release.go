@@ -83,7 +83,7 @@ var errDowngradedTooLate = errors.New("downgraded between its report and the swi
 // before the leader proposed the switch. A real one exits at the entry that it can't decode, and
 // its operator upgrades it; see kv.BatchVersion.
 func onLateDowngrade(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	p.release.next = kv.BatchVersion
 	if p.isAlive() && p.runsOlderRelease() {
 		p.exit(errDowngradedTooLate)

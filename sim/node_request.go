@@ -92,7 +92,7 @@ func (w *World) deliverRequest(delay int64, node, waited uint64, r *request) {
 // onRequestArrival delivers a client's request to process ev.a. ev.b is 1 if the request has waited
 // in the socket of a paused process.
 func onRequestArrival(w *World, ev *event) {
-	p, r := w.process(ev.a), ev.arg.(*request)
+	p, r := w.processOf(ev), ev.arg.(*request)
 	if r.changesRoles() {
 		w.roleChangesInFlight--
 	}
@@ -147,7 +147,7 @@ func (p *process) drawDeadline(r *request) int64 {
 // onRequestDeadline wakes the replica at a request's deadline, so that the request expires on time
 // instead of at the next tick.
 func onRequestDeadline(w *World, ev *event) {
-	if p := w.process(ev.a); p.isRunning(ev.b) && !ev.arg.(*request).responded {
+	if p := w.processOf(ev); p.isRunning(ev.b) && !ev.arg.(*request).responded {
 		p.wake(p.random.Between(0, 20_000))
 	}
 }
@@ -281,7 +281,7 @@ func (p *process) Respond(q *replica.Response) {
 // onReadReleased performs a linearizable read after the node has confirmed that its state is recent
 // enough.
 func onReadReleased(w *World, ev *event) {
-	p, r := w.process(ev.a), ev.arg.(*request)
+	p, r := w.processOf(ev), ev.arg.(*request)
 	if !p.isRunning(ev.b) {
 		w.respond(p, r, answer{Answer: policy.LostAnswer()})
 		return

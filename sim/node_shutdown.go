@@ -34,7 +34,7 @@ func (p *process) beginShutdown(down int64) {
 
 // onDrainCheck finishes a graceful stop once no request is open, or at its deadline.
 func onDrainCheck(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if !p.isRunning(ev.b) {
 		return
 	}

@@ -45,7 +45,7 @@ func (p *process) chunkTime() int64 { return p.random.Between(1000, 5_000_000) +
 
 // onSaveChunk writes the next chunk of a snapshot.
 func onSaveChunk(w *World, ev *event) {
-	p, job := w.process(ev.a), ev.arg.(*snapshotSave)
+	p, job := w.processOf(ev), ev.arg.(*snapshotSave)
 	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) {
 		return
 	}
@@ -379,7 +379,7 @@ func (p *process) Install(mark cluster.SnapshotMark) {
 
 // onInstall builds the state machine from a received snapshot.
 func onInstall(w *World, ev *event) {
-	p, mark := w.process(ev.a), ev.arg.(cluster.SnapshotMark)
+	p, mark := w.processOf(ev), ev.arg.(cluster.SnapshotMark)
 	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) || !p.incoming.Installs(mark) {
 		return
 	}

@@ -95,7 +95,7 @@ func (p *process) peeringConfig() peering.Config {
 
 // onStart starts a process, unless it is running or has crashed permanently.
 func onStart(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if p.isAlive() || p.incarnation != ev.b || p.permanentFault == plan.Crash || p.retired || p.deferIfDiskHangs(ev) {
 		return
 	}

@@ -4,7 +4,7 @@ import "github.com/lockstepdb/lockstep/cluster"
 
 // onTick gives the node a tick, and schedules the next one by the process's clock.
 func onTick(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if !p.isRunning(ev.b) {
 		return
 	}
@@ -53,7 +53,7 @@ func (p *process) wake(after int64) {
 
 // onTurn runs one turn of the replica: it steps the node with everything in the inbox.
 func onTurn(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if !p.isRunning(ev.b) {
 		return
 	}

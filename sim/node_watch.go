@@ -36,7 +36,7 @@ const keepAliveNanos = 1_000_000_000
 
 // onWatchRequest delivers a request for a watch stream to process ev.a.
 func onWatchRequest(w *World, ev *event) {
-	p, s := w.process(ev.a), ev.arg.(*watchStream)
+	p, s := w.processOf(ev), ev.arg.(*watchStream)
 	switch {
 	case w.network.cut[0][p.number] > 0, s.broken:
 	case !p.up, p.shutdown != nil:
@@ -83,7 +83,7 @@ func (s *watchStream) handleResponse(p *process, q *replica.Response) {
 // MVCC history it submits a linearizable read, and after that read it subscribes the stream to the
 // watch hub.
 func onWatchPrepared(w *World, ev *event) {
-	p, r := w.process(ev.a), ev.arg.(*request)
+	p, r := w.processOf(ev), ev.arg.(*request)
 	switch s := r.sender.(*watchStream); {
 	case !p.isRunning(ev.b):
 	case r.kind == kindWrite:
@@ -174,7 +174,7 @@ func (p *process) serveWatchers() {
 
 // onHubStep runs the node's watch hub once, and sends the resulting batches of changes.
 func onHubStep(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if !p.isRunning(ev.b) {
 		return
 	}
@@ -250,7 +250,7 @@ func (s *watchStream) scheduleReady() {
 // onStreamReady reports to the node's watch hub that a stream can take another batch of changes.
 // Sometimes it also requests a progress notification.
 func onStreamReady(w *World, ev *event) {
-	p, s := w.process(ev.a), ev.arg.(*watchStream)
+	p, s := w.processOf(ev), ev.arg.(*watchStream)
 	if !p.isRunning(ev.b) || s.number == 0 {
 		return
 	}
@@ -263,7 +263,7 @@ func onStreamReady(w *World, ev *event) {
 
 // onProgressTimer makes the hub send progress notifications to idle watchers.
 func onProgressTimer(w *World, ev *event) {
-	p := w.process(ev.a)
+	p := w.processOf(ev)
 	if !p.isRunning(ev.b) {
 		return
 	}
@@ -289,7 +289,7 @@ func onStreamLost(w *World, ev *event) {
 // onStreamKeepAlive breaks a stream whose node is down, unreachable or unready for too long, and
 // closes one whose client has left.
 func onStreamKeepAlive(w *World, ev *event) {
-	p, s := w.process(ev.a), ev.arg.(*watchStream)
+	p, s := w.processOf(ev), ev.arg.(*watchStream)
 	if s.broken || s.watcher.generation != s.generation {
 		s.close()
 		return

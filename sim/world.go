@@ -59,6 +59,7 @@ type World struct {
 	stop    func() bool // Options.Stop
 
 	processes   []*process
+	running     *process // handles the current event, or is nil; for the report of a panic
 	successors  []successor
 	network     network
 	clients     []*client
@@ -141,6 +142,9 @@ func Run(p *plan.Plan, o Options) Result {
 	defer func() {
 		if panicking && o.Lost != nil {
 			w.history.h.Sort()
+			if w.running != nil && w.failure == nil {
+				w.failure = &Failure{Kind: "panic", Message: fmt.Sprint("during an event of n", w.running.number), At: w.now}
+			}
 			o.Lost(w.buildResult())
 		}
 	}()
@@ -235,10 +239,17 @@ func (w *World) run(until int64) {
 			return
 		}
 		ev.handler(w, ev)
+		w.running = nil
 		if w.finished || w.healed && w.isQuiescent() && !w.nextFinalCheck() {
 			return
 		}
 	}
+}
+
+// processOf returns the process that handles the current event.
+func (w *World) processOf(ev *event) *process {
+	w.running = w.process(ev.a)
+	return w.running
 }
 
 // at schedules an event at a simulated time. The handler finds a, b and arg in the event.

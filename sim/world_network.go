@@ -239,7 +239,7 @@ func (p *process) refuseConnections() {
 }
 
 func onConnectionRefused(w *World, ev *event) {
-	if p := w.process(ev.a); p.isRunning(ev.b) {
+	if p := w.processOf(ev); p.isRunning(ev.b) {
 		if p.role.State == cluster.Follower && p.role.Leader == ev.arg.(uint64) {
 			w.probe(probeLeaderExitNoticed)
 		}
@@ -248,7 +248,7 @@ func onConnectionRefused(w *World, ev *event) {
 }
 
 func onUnreachable(w *World, ev *event) {
-	if p := w.process(ev.a); p.isRunning(ev.b) {
+	if p := w.processOf(ev); p.isRunning(ev.b) {
 		p.enqueue(cluster.Event{Kind: cluster.EventUnreachable, Peer: ev.arg.(uint64)})
 	}
 }

@@ -21,7 +21,7 @@ type Options struct {
 	// Reseed switches the run to other random numbers from a given simulated time on.
 	Reseed Reseed
 	// Lost, if not nil, is called with the partial result when the code under test panics. The
-	// panic then continues.
+	// panic then continues. If a node was handling an event, the result's Failure names it.
 	Lost func(Result)
 
 	user *usercode.Test // the code of the clients that plan.User names

@@ -9,7 +9,9 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/sim"
 	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/lockstepdb/lockstep/sim/trace"
 	"github.com/stretchr/testify/require"
 )
 
@@ -240,4 +242,14 @@ func TestOverlappingRunsLeaveTheFilesOfTheLastToFinish(t *testing.T) {
 		require.NoError(t, err)
 		require.True(t, bytes.Equal(want, text), name)
 	}
+}
+
+func TestAPanicNamesItsNode(t *testing.T) {
+	panicAtRole := func(e *trace.Event) {
+		if e.Kind == trace.Role && e.Node == 2 {
+			panic("planted")
+		}
+	}
+	r, _ := Simulator(nil).simulate(drawn(t, 4), sim.Options{Events: panicAtRole})
+	require.Regexp(t, `^planted, in .*, during an event of n2$`, r.Failure.Message)
 }

@@ -90,6 +90,9 @@ func (s Simulator) simulate(p *plan.Plan, o sim.Options) (r Report, h *history.H
 			r, h = reportOf(&lost), lost.History
 			r.Failure = panicFailure(v)
 			r.Failure.At = lost.Simulated
+			if f := lost.Failure; f != nil && f.Kind == Panic {
+				r.Failure.Message += ", " + f.Message
+			}
 		}
 		r.Seed, r.Nanoseconds = p.Seed, time.Since(started).Nanoseconds()
 	}()

@@ -196,9 +196,10 @@ func TestTheExcerptEndsAtTheViolation(t *testing.T) {
 		`1.0 n1  level=WARN msg="request failed"`,
 		`2.0 n1  level=INFO msg="snapshot written"`,
 		`3.0 === n1 stalls in its event loop for 2s`,
-		`4.0 n2  level=INFO msg="leader elected"`,
+		`4.0 n2  level=INFO msg="leader elected" node=2 leader=2 term=3`,
+		`4.1 n1  level=INFO msg="leader elected" node=1 leader=2 term=3`,
 		`5.0 === FAILED linearizability: a stale read`,
 		`6.0 n3  level=WARN msg="leader lost"`,
 	}
-	assert.Equal(t, log[2:5], lastRelevantLines(strings.Join(log, "\n")))
+	assert.Equal(t, []string{log[2], log[3], log[5]}, lastRelevantLines(strings.Join(log, "\n")))
 }

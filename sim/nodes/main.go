@@ -22,6 +22,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
@@ -122,6 +123,9 @@ func (c *command) buildAndRun(ctx context.Context) error {
 	}
 	if err := c.linkEngine(); err != nil {
 		return err
+	}
+	if os.Getenv(invariant.Variable) == "false" {
+		c.printf("%s\n", invariant.OffNote)
 	}
 	c.summary.Engine = selectedEngine().name
 	c.summary.Commit, c.summary.Go, c.summary.Race = commit(ctx), c.toolchain.Version, c.race

@@ -171,9 +171,18 @@ func lastRelevantLines(log string) []string {
 	if at := lastLine.FindStringIndex(log); at != nil {
 		log = log[:at[1]]
 	}
-	lines := slices.DeleteFunc(strings.Split(log, "\n"), func(line string) bool {
-		return routineLine.MatchString(line) && !strings.Contains(line, "leader elected")
-	})
+	var lines []string
+	elections := map[string]bool{} // all nodes report each one
+	for line := range strings.SplitSeq(log, "\n") {
+		_, election, _ := strings.Cut(line, " leader=")
+		isNews := strings.Contains(line, `msg="leader elected"`) && !elections[election]
+		if isNews {
+			elections[election] = true
+		}
+		if isNews || !routineLine.MatchString(line) {
+			lines = append(lines, line)
+		}
+	}
 	return lines[max(0, len(lines)-logLinesMax):]
 }
 

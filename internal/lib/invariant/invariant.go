@@ -23,9 +23,12 @@ import (
 	"sync/atomic"
 )
 
-// Variable is the environment variable with which a harness turns on the assertions of a process,
-// with the value "true". It is not a setting, and releases without assertions ignore it.
+// Variable is the environment variable with which a harness turns a process's assertions on or off.
+// Only "true" and "false" count. It is not a setting, and releases without assertions ignore it.
 const Variable = "OPTIONAL_LOCKSTEP_ASSERTIONS"
+
+// OffNote is what a simulator prints if its user has turned them off.
+const OffNote = "note: the nodes' assertions are off, because " + Variable + " is false"
 
 // Prefix begins the message of each failed assertion.
 const Prefix = "assertion failed: "
@@ -49,6 +52,10 @@ type Violation string
 
 func (v Violation) Error() string { return Prefix + string(v) }
 
+// Annotate returns the text with which an assertion fails. A simulator whose nodes share one
+// process may replace it before they start, to add the node and the time.
+var Annotate = func(text string) string { return text }
+
 // Assert panics if assertions are on and the condition is false. The values must be numbers,
 // booleans, strings or byte slices. It allocates nothing unless it panics.
 func Assert(condition bool, format string, values ...any) {
@@ -60,7 +67,7 @@ func Assert(condition bool, format string, values ...any) {
 // Equal panics if assertions are on and the values differ.
 func Equal[T comparable](got, want T, claim string) {
 	if got != want && Enabled() {
-		panic(Violation(fmt.Sprintf("%s: got %+v, want %+v", claim, got, want)))
+		panic(Violation(Annotate(fmt.Sprintf("%s: got %+v, want %+v", claim, got, want))))
 	}
 }
 
@@ -75,7 +82,7 @@ func fail(format string, values ...any) {
 	for i, v := range values {
 		copies[i] = clone(reflect.ValueOf(v))
 	}
-	panic(Violation(fmt.Sprintf(format, copies...)))
+	panic(Violation(Annotate(fmt.Sprintf(format, copies...))))
 }
 
 // clone copies a value for package fmt. The original would escape to the heap there, so each call

@@ -6,7 +6,6 @@ import (
 	"io"
 	"os"
 	"runtime/debug"
-	"strconv"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
@@ -16,8 +15,8 @@ import (
 
 // Main runs the command line of this process, and exits.
 func Main() {
-	if on, err := strconv.ParseBool(os.Getenv(invariant.Variable)); err == nil {
-		invariant.Configure(on)
+	if value := os.Getenv(invariant.Variable); value == "true" || value == "false" {
+		invariant.Configure(value == "true")
 	}
 	os.Exit(Run(lock.Args(), os.Stdin, os.Stdout, os.Stderr))
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/spf13/cobra"
@@ -60,6 +61,9 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 			}
 			if err := completeSettings(c, &s); err != nil {
 				return err
+			}
+			if os.Getenv(invariant.Variable) == "false" {
+				c.PrintErrln(invariant.OffNote)
 			}
 			ctx, stop := cli.NotifyContext(c, os.Interrupt, syscall.SIGTERM)
 			defer stop()

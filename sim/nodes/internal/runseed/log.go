@@ -22,9 +22,10 @@ type mergedLog struct {
 	began time.Time
 	last  run.Progress // only noteProgress uses it
 
-	mu     sync.Mutex
-	file   *os.File
-	digest *xxhash.Digest
+	mu       sync.Mutex
+	file     *os.File
+	digest   *xxhash.Digest
+	earliest string // the message of the first failure in the file
 }
 
 func newMergedLog() (*mergedLog, error) {
@@ -77,7 +78,21 @@ func (l *mergedLog) markFailure(at time.Time, check, text string) string {
 	}
 	_, _ = l.file.Seek(-int64(len(later)), io.SeekEnd)
 	fmt.Fprintf(l.file, "%10.6f === FAILED %s: %s\n%s", seconds, check, text, later)
-	return fmt.Sprintf("%s: at %.3f s, %s", check, seconds, text)
+	message := fmt.Sprintf("%s: at %.3f s, %s", check, seconds, text)
+	if before := all[:len(all)-len(later)]; !bytes.Contains(before, []byte("=== FAILED ")) {
+		l.earliest = message
+	}
+	return message
+}
+
+// earliestFirst moves the failure that the log's excerpt shows to the front. Shrinking keeps it.
+func (l *mergedLog) earliestFirst(failures []string) []string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if i := slices.Index(failures, l.earliest); i > 0 {
+		return slices.Concat(failures[i:i+1], failures[:i], failures[i+1:])
+	}
+	return failures
 }
 
 // noteProgress logs the phases and the faults of chaos's runner.

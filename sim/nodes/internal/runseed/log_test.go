@@ -32,5 +32,9 @@ func TestAFailureIsMarkedAtItsMoment(t *testing.T) {
   2.000000 n2  after
   2.000000 === stopping
 `, string(text))
+
+		early := l.markFailure(l.began, "changes", "missed")
+		late := l.markFailure(time.Now(), "leak", "left")
+		require.Equal(t, []string{early, late, "exit"}, l.earliestFirst([]string{late, early, "exit"}))
 	})
 }

@@ -126,6 +126,7 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 	if err != nil {
 		return nil, 0, err
 	}
+	invariant.Annotate = sim.markAssertion
 	result, err = run.Run(context.Background(), run.Options{
 		Driver: sim.driver(), Links: sim, Plan: p, Dir: ".", Command: *replay,
 		Clients: s.clients, Rate: s.rate, Hot: hotKeys, Spread: spreadKeys,
@@ -144,6 +145,7 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 			}
 			out.Failures = append(out.Failures, withCheckName(failure))
 		}
+		out.Failures = sim.log.earliestFirst(out.Failures)
 		for _, kind := range result.Kinds() {
 			if out.Faults += kind.Injected; kind.NotRun > 0 && *planFile != "" {
 				out.Unchecked = append(out.Unchecked, kind.Kind+" was not run: "+kind.Why)

@@ -3,11 +3,14 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
@@ -94,6 +97,16 @@ func (s *simulation) StartNode(place driver.Place, logFile string) (virtual.Proc
 		}
 	}()
 	return p, nil
+}
+
+// markAssertion marks a failed assertion in the log, and adds the time and the caller's node.
+func (s *simulation) markAssertion(text string) string {
+	for _, m := range s.machines[1:] {
+		if p := m.process.Load(); p != nil && p.id == simrt.Current() {
+			text = fmt.Sprintf("on n%d: %s", p.slot, text)
+		}
+	}
+	return strings.TrimPrefix(s.log.markFailure(time.Now(), "assertion", text), "assertion: ")
 }
 
 // exitFailure is the exit code of a node for every error.
