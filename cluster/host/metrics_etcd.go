@@ -65,7 +65,11 @@ var failedProposalReasons = []cluster.Reason{
 // observeFailure counts a write that Raft failed to commit in time. As in etcd, it counts only on
 // the node that the client asked, and a write that exceeds a limit is no failed proposal.
 func (m *etcdMetrics) observeFailure(r *replica.Response) {
-	if _, ofClient := r.Owner.(*server.Request); !ofClient || r.Kind != replica.Write {
+	request, ofClient := r.Owner.(*server.Request)
+	if !ofClient || r.Kind != replica.Write {
+		return
+	}
+	if _, forwarded := request.Caller.(*forwardedRequest); forwarded {
 		return
 	}
 	if r.Reply.Outcome == cluster.Unknown || slices.Contains(failedProposalReasons, r.Reply.Reason) {

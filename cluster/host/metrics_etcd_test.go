@@ -215,8 +215,9 @@ func TestEtcdMetricsWhileTheEventLoopHangs(t *testing.T) {
 	require.Equal(t, 1.0, m.etcdSeries()["etcd_debugging_mvcc_keys_total"])
 }
 
-func TestTheNodesOwnWritesAreNoFailedProposals(t *testing.T) {
-	for owner, want := range map[any]float64{new(server.Request): 1, new(func(cluster.Reply)): 0} {
+func TestOnlyTheAskedNodeCountsAFailedProposal(t *testing.T) {
+	forwarded := &server.Request{Caller: new(forwardedRequest)}
+	for owner, want := range map[any]float64{new(server.Request): 1, forwarded: 0, new(func(cluster.Reply)): 0} {
 		m, r := newEtcdMetrics(), new(replica.Response)
 		r.Kind, r.Owner, r.Reply.Outcome = replica.Write, owner, cluster.Unknown
 		m.observeFailure(r)
