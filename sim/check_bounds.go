@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -160,8 +161,14 @@ func (c *safetyChecker) checkDiskUsage(p *process) {
 		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, len(names), snapshotFilesMax)
 	}
 	// The store holds a received snapshot until the log records it, which cannot happen on a
-	// hanging disk.
-	if n := p.store.Held(); n > 0 && p.disk.hangs == 0 {
+	// hanging disk. The run does not wait for the appends of a node that is cut off or removed.
+	n := p.store.Held()
+	for _, a := range slices.Concat(p.writing, p.queued) {
+		if a.Snapshot.Index != 0 {
+			n--
+		}
+	}
+	if n > 0 && p.disk.hangs == 0 {
 		c.w.fail("bounds",
 			"n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other",
 			p.number, n, storage.HeldMax)
