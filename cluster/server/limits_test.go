@@ -266,6 +266,19 @@ func TestSlowHeaders(t *testing.T) {
 	c.closed()
 }
 
+// A valid request on a slow link must not get status 400, after which no client would retry.
+func TestHeadersThatTimeOutWithinALineGetNoResponse(t *testing.T) {
+	t.Parallel()
+	g, etcd := startWithEtcd(t, func(o *Options) { o.ReadHeaderTimeout = 100 * time.Millisecond })
+	for _, address := range []string{g.http, strings.TrimPrefix(g.adminURL, "http://"), etcd.grpcAddr} {
+		for _, part := range []string{"GET /v1/the-first-half-of-a-key", "GET /v1/k HTTP/1.1\r\nHost: x\r\nAcc"} {
+			response, err := io.ReadAll(sendPartialRequest(t, address, part))
+			require.False(t, isTimeout(err), "the server closed it")
+			require.Empty(t, string(response), "%q at %s", part, address)
+		}
+	}
+}
+
 // The call of a client that sends half a message and then only answers pings ends; its connection
 // stays.
 func TestSlowBodyOverGRPC(t *testing.T) {

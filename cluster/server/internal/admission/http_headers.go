@@ -2,6 +2,7 @@ package admission
 
 import (
 	"bytes"
+	"errors"
 	"net"
 	"net/http"
 	"os"
@@ -45,6 +46,12 @@ func (c *Connection) Read(b []byte) (int, error) {
 	}
 	n, err := c.Conn.Read(b)
 	total := c.headerBytes.Add(int64(n))
+	// After an error net/http parses the part of a line that it has, and would call a valid request
+	// bad. An idle connection is left to net/http, which ends TLS properly.
+	hasBegun := total > 0 || c.isNew.Load()
+	if hasBegun && errors.Is(err, os.ErrDeadlineExceeded) {
+		c.Close()
+	}
 	if !c.inHeaders.Load() || n == 0 || total <= uncountedHeaderBytesMax ||
 		total == int64(n) && bytes.Count(b[:n], []byte{'\n'}) <= uncountedLinesMax {
 		return n, err
@@ -57,6 +64,7 @@ func (c *Connection) Read(b []byte) (int, error) {
 		}
 		time.Sleep(evictionPollInterval)
 	}
+	c.Close() // as above; Evict may not have done it yet
 	return 0, os.ErrDeadlineExceeded
 }
 

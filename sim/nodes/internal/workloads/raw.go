@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"net"
 	"strings"
@@ -44,6 +45,8 @@ func (c *Clients) runRaw(ctx context.Context) {
 		}
 		if i == 0 {
 			c.checkUnreadStreamEnds()
+		} else {
+			c.checkSlowHeaders()
 		}
 	})
 }
@@ -181,6 +184,26 @@ func (c *Clients) openSocket(ctx context.Context, _ *grpc.ClientConn) error {
 	_, err = conn.Write([]byte(text[:pick(len(text), len(text), 0, rand.N(len(text)))]))
 	pause(ctx, pick(time.Millisecond, time.Millisecond, callTimeout))
 	return err
+}
+
+// checkSlowHeaders verifies that a node does not call a valid request bad because it is slow.
+func (c *Clients) checkSlowHeaders() {
+	a := pick(c.Nodes...).Public
+	if a.TLS != nil {
+		return
+	}
+	conn, err := net.DialTimeout("tcp", pick(a.HTTP, a.Etcd), callTimeout)
+	if err != nil {
+		return
+	}
+	defer conn.Close()
+	const request = "GET /livez HTTP/1.1\r\nHost: node\r\n\r\n"
+	part := request[:rand.N(len(request))]
+	conn.SetDeadline(time.Now().Add(2 * time.Duration(c.Config.Server.HeaderTimeout)))
+	conn.Write([]byte(part))
+	if response, _ := io.ReadAll(conn); len(response) > 0 {
+		c.failf("responses", "the unfinished request %q got %.40q", part, response)
+	}
 }
 
 // checkUnreadStreamEnds verifies that a node gives up a pipeline whose small responses are not
