@@ -1,7 +1,7 @@
 // Command nodes is `make sim-nodes`. It runs complete nodes, with their real servers and clients,
 // in virtual time under a seeded scheduler.
 //
-// It builds internal/runseed with the patches of internal/overlay, and starts one process for each
+// It builds internal/runseed with the patches of package overlay, and starts one process for each
 // seed. options.go has the flags, build.go compiles, process.go runs one seed, and search.go runs
 // many. report.go saves and explains a run, and shrink.go reduces a failure. planted.go, cover.go
 // and debug.go implement --bugs, --cover and --debug, and engine.go ENGINE=raft-core.
@@ -20,13 +20,13 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/lockstepdb/lockstep/internal/harness/overlay"
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
-	"github.com/lockstepdb/lockstep/sim/nodes/internal/overlay"
 	"github.com/spf13/pflag"
 )
 

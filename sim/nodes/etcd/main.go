@@ -23,7 +23,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstepdb/lockstep/sim/nodes/internal/overlay"
+	"github.com/lockstepdb/lockstep/internal/harness/overlay"
 )
 
 // issues lists the issues of etcd whose fixes can be undone.

@@ -18,6 +18,7 @@ import (
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 )
 
 // defaultDuration is how long seeds are run if neither --seeds nor --for is given.
@@ -71,25 +72,30 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 		},
 	}
 	f := c.Flags()
-	f.DurationVar(&s.For, "for", defaultDuration, "start new seeds for this long; the default does not apply with --seeds")
-	f.Uint64Var(&s.Seeds, "seeds", 0, "how many seeds to run (default: as many as --for allows)")
-	f.Uint64Var(&s.From, "from", 0, "the first seed; the others follow it (default: random)")
-	f.IntVar(&s.Workers, "workers", 0, "processes that run seeds; 0: one per CPU")
+	addSeedFlags(f, &s)
 	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], profileUsage)
 	input.PathVar(f, &s.Dir, "out", defaultDir, "directory for the results")
-	input.PathVar(f, &s.JSON, "json", "", jsonUsage)
-	input.Optional(f, "json")
 	f.Uint64Var(&s.Seed, "seed", 0, "run this seed, in this process")
 	input.PathVar(f, &s.File, "plan", "", "run the plan in this file (-: from stdin), in this process")
 	f.BoolVar(&s.Trace, "trace", false, "print one line for each event (with --seed or --plan)")
 	f.Var(&s.Until, "until", "stop at this simulated time and save no files (with --seed or --plan)")
-	f.BoolVar(&s.FailFast, "fail-fast", false, "stop at the first failure; seeds in progress still finish")
 	f.BoolVar(&s.RequireProbes, "require-probes", false,
 		"fail if no seed reached a probe: a situation to cover, such as a torn write")
 	f.BoolVarP(&s.Verbose, "verbose", "v", false,
 		"print every failure, and the counts of all operations, faults and probes")
-	c.AddCommand(newPlanCommand(), newShrinkCommand(), newLikelihoodCommand())
+	c.AddCommand(newPlanCommand(), newShrinkCommand(), newLikelihoodCommand(), newTestCommand())
 	return c
+}
+
+// addSeedFlags adds the flags that `sim` and `sim test` share.
+func addSeedFlags(f *pflag.FlagSet, s *settings) {
+	f.DurationVar(&s.For, "for", defaultDuration, "start new seeds for this long; the default does not apply with --seeds")
+	f.Uint64Var(&s.Seeds, "seeds", 0, "how many seeds to run (default: as many as --for allows)")
+	f.Uint64Var(&s.From, "from", 0, "the first seed; the others follow it (default: random)")
+	f.IntVar(&s.Workers, "workers", 0, "processes that run seeds; 0: one per CPU")
+	input.PathVar(f, &s.JSON, "json", "", jsonUsage)
+	input.Optional(f, "json")
+	f.BoolVar(&s.FailFast, "fail-fast", false, "stop at the first failure; seeds in progress still finish")
 }
 
 // checkEngine refuses a run that would test another engine than that of this binary.

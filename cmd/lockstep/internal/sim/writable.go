@@ -23,6 +23,10 @@ func (s *settings) checkWritable() error {
 			return unwritableError("--out", err)
 		}
 	}
+	return s.checkJSONWritable()
+}
+
+func (s *settings) checkJSONWritable() error {
 	if s.JSON == "" || s.JSON == stdio {
 		return nil
 	}

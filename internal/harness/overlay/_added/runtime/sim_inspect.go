@@ -44,5 +44,7 @@ func simClearMetric(value *metricValue) {
 	value.scalar = 0
 	if value.kind == metricKindFloat64Histogram {
 		clear((*metricFloat64Histogram)(value.pointer).counts)
+	} else { // Prometheus's client reads histograms only for their buckets when it registers them.
+		simMeasuresMemory()
 	}
 }

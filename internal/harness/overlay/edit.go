@@ -55,6 +55,11 @@ func onEntry(file, function, code string) edit {
 	}}
 }
 
+// inTest is onEntry for code that only tests run, outside package runtime.
+func inTest(file, function, code string) edit {
+	return onEntry(file, function, "if runtime.SimTesting { "+code+" }")
+}
+
 // patchedFiles returns the content of each changed or added file by its path in source, which is
 // GOROOT/src. Its error lists every edit that does not fit.
 func patchedFiles(source fs.FS, release string) (map[string]string, error) {
@@ -94,6 +99,10 @@ func (e edit) apply(source fs.FS, files map[string]string) error {
 		return fmt.Errorf("%s contains %q %d times", e.file, e.anchor, n)
 	}
 	start := strings.Index(text, e.anchor)
-	files[e.file] = text[:start] + e.change(text[start:])
+	text = text[:start] + e.change(text[start:])
+	if strings.Contains(text, "runtime.Sim") && !strings.Contains(text, `"runtime"`) {
+		text = strings.Replace(text, "\nimport ", "\nimport \"runtime\"; import ", 1)
+	}
+	files[e.file] = text
 	return nil
 }

@@ -42,11 +42,11 @@ type UnsupportedError struct {
 
 func (e *UnsupportedError) Error() string {
 	if !slices.Contains(platforms, e.Platform) {
-		return fmt.Sprintf("whole nodes can't be simulated on %s: use one of %s, for example in a container",
+		return fmt.Sprintf("the simulation can't run on %s: use one of %s, for example in a container",
 			e.Platform, strings.Join(platforms, ", "))
 	}
 	return fmt.Sprintf("the simulation patches the Go runtime, and its patches fit %s, not %s: "+
-		"set GOTOOLCHAIN=%s, or port them as sim/nodes/internal/overlay/doc.go describes",
+		"set GOTOOLCHAIN=%s, or port them as Lockstep's internal/harness/overlay/doc.go describes",
 		strings.Join(releases, " and "), e.Version, suggestedToolchain)
 }
 

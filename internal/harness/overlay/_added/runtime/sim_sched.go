@@ -10,6 +10,7 @@ package runtime
 var sim struct {
 	options SimOptions
 	result  SimResult
+	bubble  *synctestBubble // the run's own; a test may make others
 
 	on        bool
 	batonHeld bool
@@ -46,14 +47,16 @@ type simG struct {
 	number     uint32 // the order of creation; unlike goid, it ignores the runtime's goroutines
 	locks      uint32 // mutexes that the goroutine holds or waits for
 	busy       uint32 // switch points since the goroutine last blocked by itself
+	turn       uint64 // the switch at which it is due; see simChoose
 	process    uint16
 	atPoint    bool // it is in simSwitchPoint, so a sleep is not its own
 	needsBaton bool
 }
 
-// SimOptions is documented as simrt.Options.
+// SimOptions is documented as simrt.Options and gotest's schedule.
 type SimOptions struct {
 	Seed, SwitchOneIn, SleepOneIn uint64
+	OvertakeBits, PauseOneIn      uint64
 	SleepMax, StepTime            int64
 	Trace                         bool
 }
@@ -132,9 +135,23 @@ func simFrozen(gp *g) bool {
 // baton directly from the goroutine that resumes it.
 func simCreate(gp, parent *g, parked bool) {
 	if sim.on && gp.bubble != nil {
+		if sim.bubble == nil {
+			sim.bubble = gp.bubble
+		}
 		sim.result.Goroutines++
 		gp.sim = simG{number: uint32(sim.result.Goroutines), process: parent.sim.process, needsBaton: !parked}
 	}
+}
+
+// simBlocks reports whether a goroutine that waits for this reason gives up the baton.
+func simBlocks(reason waitReason) bool {
+	switch reason {
+	case waitReasonChanReceive, waitReasonChanSend, waitReasonSelect, waitReasonSyncWaitGroupWait:
+		return true
+	case waitReasonIOWait:
+		return SimTesting
+	}
+	return reason.isMutexWait() || reason.isIdleInSynctest()
 }
 
 // simRelease takes the baton from gp, and reports whether gp had it.
@@ -154,14 +171,33 @@ func simEnqueue(gp *g) {
 	if sim.waiting == len(sim.runnable) {
 		simFatal("the simulation has over a million runnable goroutines")
 	}
+	if random, bits := &simStreams.schedule, sim.options.OvertakeBits; bits != 0 {
+		scale := uint64(1) << (random.next() % bits)
+		gp.sim.turn = sim.result.Switches + random.next()%scale
+	}
 	sim.runnable[sim.waiting].set(gp)
 	sim.waiting++
+}
+
+// simChoose returns an index of runnable. A uniform choice almost never starves a goroutine, so
+// with OvertakeBits it takes the earliest turn in a sample.
+func simChoose() uint64 {
+	const sampleMax = 32
+	waiting := uint64(sim.waiting)
+	first := simStreams.schedule.next() >> 32 * waiting >> 32
+	best := first
+	for k := uint64(1); sim.options.OvertakeBits != 0 && k < min(waiting, sampleMax); k++ {
+		if i := (first + k) % waiting; sim.runnable[i].ptr().sim.turn < sim.runnable[best].ptr().sim.turn {
+			best = i
+		}
+	}
+	return best
 }
 
 // simPick gives a free baton to a goroutine that the seed chooses, and puts it in pp's run queue.
 func simPick(pp *p) {
 	for !sim.batonHeld && sim.waiting > 0 {
-		i := simStreams.schedule.next() >> 32 * uint64(sim.waiting) >> 32
+		i := simChoose()
 		gp := sim.runnable[i].ptr()
 		sim.waiting--
 		sim.runnable[i] = sim.runnable[sim.waiting]
@@ -194,19 +230,23 @@ func simPick(pp *p) {
 }
 
 // simSwitchPoint lets the seed interrupt the caller.
+//
+//go:yeswritebarrierrec
 func simSwitchPoint() {
 	gp := getg()
 	if !simulated() || gp != gp.m.curg || gp.m.locks != 0 {
 		return
 	}
 	simStep(gp.bubble)
-	simAdvance(gp)
+	simAdvance(gp, sim.options.StepTime)
 	// The sleeps below let time pass, and so hide a busy loop from simStep.
-	if gp.sim.busy++; gp.sim.busy == simStepsMax {
+	if gp.sim.busy++; gp.sim.busy == simStepsMax && !SimTesting {
 		simFatal("livelock: a goroutine of the simulation keeps running, and waits for nothing")
 	}
 	gp.sim.atPoint = true
 	random, o := &simStreams.schedule, &sim.options
+	// A test has no processes that share mutexes, but may be in synctest.Test, where time is exact.
+	maySleep := (gp.sim.locks == 0 || SimTesting) && gp.bubble == sim.bubble
 	switch {
 	case sim.steps >= simSpinSteps:
 		if sim.steps, sim.spins = 0, sim.spins+1; sim.spins == simStepsMax/simSpinSteps {
@@ -216,8 +256,13 @@ func simSwitchPoint() {
 	case gp.sim.locks == 0 && simFrozen(gp):
 		Gosched()
 	case random.next() >= sim.threshold:
-	case gp.sim.locks == 0 && o.SleepOneIn != 0 && o.SleepMax > 0 && random.next()%o.SleepOneIn == 0:
-		timeSleep(1 + int64(random.next()%uint64(o.SleepMax)))
+	case maySleep && o.SleepOneIn != 0 && o.SleepMax > 0 && random.next()%o.SleepOneIn == 0:
+		nanos := 1 + int64(random.next()%uint64(o.SleepMax))
+		if o.PauseOneIn != 0 && random.next()%o.PauseOneIn == 0 {
+			simAdvance(gp, nanos)
+		} else {
+			timeSleep(nanos)
+		}
 	case sim.waiting > 0:
 		Gosched()
 	}
@@ -228,12 +273,12 @@ func simSwitchPoint() {
 // sleep, that is safe while gp holds a mutex that processes share.
 //
 //go:yeswritebarrierrec
-func simAdvance(gp *g) {
-	if sim.options.StepTime <= 0 {
+func simAdvance(gp *g, nanos int64) {
+	if nanos <= 0 || gp.bubble != sim.bubble {
 		return
 	}
 	bubble := gp.bubble
-	bubble.now += sim.options.StepTime
+	bubble.now += nanos
 	sim.stepsAt = bubble.now // A livelock advances time in this way too.
 	if next := bubble.timers.wakeTime(); next != 0 && next <= bubble.now {
 		systemstack(func() {
@@ -244,8 +289,11 @@ func simAdvance(gp *g) {
 	}
 }
 
-// simStep detects a livelock.
+// simStep detects a livelock. A test may rightly take any number of steps; its CPU time is limited.
 func simStep(bubble *synctestBubble) {
+	if SimTesting {
+		return
+	}
 	if sim.stepsAt != bubble.now {
 		sim.stepsAt, sim.steps = bubble.now, 0
 	}
@@ -257,7 +305,7 @@ func simStep(bubble *synctestBubble) {
 // simDeadlock is called when the root of a bubble has nothing left to wait for.
 func simDeadlock(bubble *synctestBubble) {
 	switch {
-	case !sim.on:
+	case !sim.on, bubble != sim.bubble:
 	case bubble.done:
 		simFatal("the simulation's main goroutine called runtime.Goexit")
 	default:
@@ -267,7 +315,7 @@ func simDeadlock(bubble *synctestBubble) {
 
 // simForbidWait is called before a goroutine waits for input from the operating system.
 func simForbidWait() {
-	if simulated() {
+	if simulated() && !SimTesting {
 		simFatal("real input: a goroutine of the simulation waits for a signal, a pipe or a real socket")
 	}
 }

@@ -1,8 +1,13 @@
 package overlay
 
+import "slices"
+
 // patches lists every change to an existing file. The functions whose names start with "sim" are
 // in _added.
-var patches = []patch{
+var patches = slices.Concat(runPatches, testPatches)
+
+// runPatches make a run depend only on its seed.
+var runPatches = []patch{
 	// Scheduling.
 	{reason: "the runtime has one P, so the simulation's state needs no lock", edits: []edit{
 		before("runtime/proc.go", "if procresize(procs) != nil {", "procs, sched.customGOMAXPROCS = 1, true"),
@@ -24,7 +29,7 @@ var patches = []patch{
 	}},
 	{reason: "a goroutine releases the baton when it blocks, yields or exits", edits: []edit{
 		before("runtime/proc.go", "if bubble != nil {\n\t\tbubble.decActive()\n\t}\n\n\tschedule()",
-			"if gp.waitreason.isIdleInSynctest() { simRelease(gp) }"),
+			"if simBlocks(gp.waitreason) { simRelease(gp) }"),
 		onEntry("runtime/proc.go", "gosched_m(",
 			"if simRelease(gp) { gp.waitreason = waitReasonZero; goyield_m(gp) }"),
 		onEntry("runtime/proc.go", "goexit0(", "simRelease(gp)"),
@@ -34,11 +39,8 @@ var patches = []patch{
 		before("runtime/proc.go", "// local runq\n", "simPick(pp)"),
 	}},
 	{reason: "time also advances during waits that synctest does not consider durable", edits: []edit{
-		replace("runtime/runtime2.go", "var isIdleInSynctest = [len(waitReasonStrings)]bool{",
-			"var isIdleInSynctest = [len(waitReasonStrings)]bool{"+
-				"waitReasonSyncMutexLock: true, waitReasonSyncRWMutexLock: true, waitReasonSyncRWMutexRLock: true, "+
-				"waitReasonChanReceive: true, waitReasonChanSend: true, waitReasonSelect: true, "+
-				"waitReasonSyncWaitGroupWait: true,"),
+		replaceAll("runtime/synctest.go", "gp.waitreason.isIdleInSynctest()",
+			"gp.waitreason.isIdleInSynctest() || bubble == sim.bubble && simBlocks(gp.waitreason)"),
 	}},
 	{reason: "a deadlock is a fatal error that shows all stacks", edits: []edit{
 		before("runtime/synctest.go", "if total != 1 {", "simDeadlock(bubble)"),
@@ -126,15 +128,15 @@ var patches = []patch{
 		onEntry("runtime/mcleanup.go", "AddCleanup[", "return Cleanup{}"),
 	}},
 	{reason: "runtime.GC, which yields a varying number of times, does nothing in a run", edits: []edit{
-		onEntry("runtime/mgc.go", "GC(", "if simulated() { return }"),
+		onEntry("runtime/mgc.go", "GC(", "if simulated() { simMeasuresMemory(); return }"),
 	}},
 	{reason: "the collector does not interrupt the cleaning of the timer heap", edits: []edit{
 		replace("runtime/time.go", "if gp.preemptStop {", "if gp.preemptStop && !simulated() {"),
 	}},
 	{reason: "the runtime's statistics, which /metrics shows, do not vary", edits: []edit{
-		onEntry("runtime/mstats.go", "ReadMemStats(", "if simulated() { *m = MemStats{}; return }"),
+		onEntry("runtime/mstats.go", "ReadMemStats(", "if simulated() { simMeasuresMemory(); *m = MemStats{}; return }"),
 		onEntry("runtime/mstats.go", "readGCStats(",
-			"if simulated() { *pauses = append((*pauses)[:0], 0, 0, 0); return }"),
+			"if simulated() { simMeasuresMemory(); *pauses = append((*pauses)[:0], 0, 0, 0); return }"),
 		after("runtime/metrics.go", "data.compute(&agg, &sample.value)", "simClearMetric(&sample.value)"),
 		onEntry("runtime/mprof.go", "ThreadCreateProfile(", "if simulated() { return 0, true }"),
 		onEntry("runtime/debug.go", "NumGoroutine(", "if simulated() { return SimGoroutines(-1) }"),

@@ -1,0 +1,158 @@
+package sim
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/harness/gotest"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+)
+
+// outputLinesMax is how much of a failure's output a search prints. A replay prints all of it.
+const outputLinesMax = 60
+
+// testsJSON is the output of `sim test --json`.
+type testsJSON struct {
+	Verdict     string                `json:"verdict"`
+	Version     string                `json:"version"`
+	Profile     string                `json:"profile"`
+	From        uint64                `json:"from"`
+	Runs        int                   `json:"runs"`
+	Interrupted bool                  `json:"interrupted"`
+	Wall        float64               `json:"wall_seconds"`
+	Simulated   float64               `json:"simulated_seconds"`
+	Counts      map[gotest.Status]int `json:"counts"` // of tests
+	Tests       []*gotest.Test        `json:"tests"`
+}
+
+// reportTests prints and writes the result of a search, and returns the command's error.
+func (s *testSettings) reportTests(tests []*gotest.Test, wall time.Duration, interrupted bool) error {
+	j := testsJSON{
+		Version: buildVersion(), Profile: s.Profile, From: s.From, Interrupted: interrupted, Wall: wall.Seconds(),
+		Counts: map[gotest.Status]int{}, Tests: append([]*gotest.Test{}, tests...),
+	}
+	manyPackages := len(tests) > 0 && tests[0].Package != tests[len(tests)-1].Package
+	sampled := 0
+	for _, t := range tests {
+		if t.SampledMemory {
+			sampled++
+		}
+		t.Replay = s.replayTestCommand(t, manyPackages)
+		j.Counts[t.Status]++
+		j.Simulated += t.Simulated
+		for _, runs := range t.Runs {
+			j.Runs += runs
+		}
+	}
+	var err, written error
+	j.Verdict, err = j.verdict()
+	if s.JSON != "" {
+		written = s.writeJSONValue(j)
+	}
+
+	order := []gotest.Status{gotest.Failed, gotest.FailedOtherwise, gotest.Passed, gotest.NotChecked, gotest.Skipped}
+	fmt.Fprintf(s.Out, "%s: %s", strings.ToUpper(j.Verdict), human.Count(len(tests), "test"))
+	for _, status := range order {
+		if j.Counts[status] > 0 {
+			fmt.Fprintf(s.Out, ", %d %s", j.Counts[status], status)
+		}
+	}
+	fmt.Fprintf(s.Out, " (%s from seed %d, %s simulated in %s)\n", human.Count(j.Runs, "run"), s.From,
+		human.Span(time.Duration(j.Simulated*1e9)), human.Span(wall))
+	for _, status := range order {
+		for _, t := range tests {
+			if t.Status == status && len(t.Runs) > 0 {
+				s.printTest(t, manyPackages)
+			}
+		}
+	}
+	if sampled > 0 {
+		fmt.Fprintf(s.Out, "note: in %s, a background goroutine read statistics of memory, and got zeros\n",
+			human.Count(sampled, "test"))
+	}
+	return cmp.Or(written, err)
+}
+
+func (j *testsJSON) verdict() (string, error) {
+	switch failed := j.Counts[gotest.Failed]; {
+	case failed > 0:
+		return "failed", exit.New(exit.Failure, "", "%s failed", human.Count(failed, "test"))
+	case j.Interrupted:
+		return "interrupted", exit.New(exit.Undecided, "", "interrupted")
+	case j.Counts[gotest.FailedOtherwise] > 0:
+		return "not found", exit.New(exit.Undecided, "leave out times and ports, or search longer with --for",
+			"no failure had the text of --match")
+	case len(j.Tests) == 0:
+		return "not checked", exit.New(exit.Undecided, "check the packages and --run", "no test was selected")
+	case j.Counts[gotest.Passed] == 0:
+		return "not checked", exit.New(exit.Undecided, "-v shows their output", "no test was checked")
+	}
+	return "passed", nil
+}
+
+func (s *testSettings) printTest(t *gotest.Test, withPackage bool) {
+	name := t.Name
+	if withPackage {
+		name += " in " + t.Package
+	}
+	switch {
+	case t.Status == gotest.Failed:
+		fmt.Fprintf(s.Out, "\n%s failed with seed %d (%s):\n", name, t.Seed, t.Schedule)
+		s.printTestOutput(t.Output)
+		if !*t.Repeats {
+			fmt.Fprintln(s.Out, "  NOT REPEATABLE: a second run of this seed differed. Something outside the simulation\n"+
+				"  affects the test, such as a file that runs share (try --workers 1) or the process ID.")
+		} else if t.FailsCalm {
+			fmt.Fprintln(s.Out, "  It fails on the calm machine of seed 0. If it passes alone in go test, it may need\n"+
+				"  something that the simulation lacks, such as a local server or today's date.")
+		}
+		fmt.Fprintf(s.Out, "  replay: %s\n  debug:  %s\n", t.Replay, s.replayTestCommand(t, withPackage, "--debug"))
+		return
+	case t.Status == gotest.FailedOtherwise:
+		fmt.Fprintf(s.Out, "failed otherwise: %s, in %s\n  replay: %s\n", name, human.Count(t.Runs[t.Status], "run"), t.Replay)
+	case t.Status == gotest.NotChecked:
+		fmt.Fprintf(s.Out, "not checked: %s %s\n", name, t.Reason)
+		if passed := t.Runs[gotest.Passed]; passed > 0 {
+			fmt.Fprintf(s.Out, "  but %s passed; replay: %s\n", human.Count(passed, "other seed"), t.Replay)
+		}
+	case t.Differed > 0:
+		fmt.Fprintf(s.Out, "not repeatable: %s passed, but two runs of a seed differed\n", name)
+	case s.Verbose:
+		fmt.Fprintf(s.Out, "%s: %s with seed %d\n", t.Status, name, t.Seed)
+	}
+	if s.Verbose {
+		s.printTestOutput(t.Output)
+	}
+}
+
+func (s *testSettings) printTestOutput(output string) {
+	lines := strings.Split(strings.TrimRight(output, "\n"), "\n")
+	if omitted := len(lines) - outputLinesMax; omitted > 1 && !s.Single && !s.Verbose {
+		note := fmt.Sprintf("[the replay shows %s]", human.Count(omitted, "more line"))
+		lines = slices.Replace(lines, outputLinesMax/2, outputLinesMax/2+omitted, note)
+	}
+	for _, line := range lines {
+		fmt.Fprintln(s.Out, "    "+line)
+	}
+}
+
+// replayTestCommand returns the command line that repeats a test's reported run.
+func (s *testSettings) replayTestCommand(t *gotest.Test, namePackage bool, more ...string) string {
+	words := s.packages
+	if namePackage {
+		words = []string{t.Package}
+	}
+	words = slices.Concat(words, []string{"--run", t.Pattern, "--seed", strconv.FormatUint(t.Seed, 10)}, more)
+	if s.Profile != gotest.Standard {
+		words = append(words, "--profile", s.Profile)
+	}
+	if len(s.goFlags) > 0 {
+		words = slices.Concat(words, []string{"--"}, s.goFlags)
+	}
+	return s.Command + " " + gotest.ShellWords(words)
+}

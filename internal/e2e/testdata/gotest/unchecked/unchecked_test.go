@@ -1,0 +1,43 @@
+// No test of this package can be checked. Run them only in the simulation.
+package unchecked
+
+import (
+	"net"
+	"os"
+	"os/exec"
+	"runtime"
+	"syscall"
+	"testing"
+)
+
+func TestChild(t *testing.T)       { t.Fatal(exec.Command("true").Run()) }
+func TestAllocations(t *testing.T) { testing.AllocsPerRun(1, func() {}) }
+func TestCollector(t *testing.T)   { runtime.GC() }
+func TestDescriptors(t *testing.T) { os.ReadDir("/proc/self/fd") }
+func TestSignal(t *testing.T)      { syscall.Kill(os.Getpid(), syscall.SIGWINCH) }
+func TestUnixSocket(t *testing.T)  { net.Listen("unix", t.TempDir()+"/socket") }
+func TestOtherHost(t *testing.T)   { net.Dial("tcp", "192.0.2.1:80") }
+func TestDNS(t *testing.T)         { net.LookupHost("name.invalid") }
+func TestSkipped(t *testing.T)     { t.Skip() }
+
+func TestFileTime(t *testing.T) {
+	info, _ := os.Stat(t.TempDir())
+	t.Log(info.ModTime())
+}
+
+func TestOutput(t *testing.T) {
+	for range 65 {
+		os.Stdout.Write(make([]byte, 1<<20))
+	}
+}
+
+func TestSpin(t *testing.T) {
+	for {
+	}
+}
+
+func TestBlockingCall(t *testing.T) {
+	ends := make([]int, 2)
+	syscall.Pipe(ends)
+	syscall.Read(ends[0], make([]byte, 1))
+}

@@ -1,0 +1,122 @@
+// Package gotest runs unchanged Go tests from seeds, for `lockstep sim test`.
+//
+// [Build] compiles the tests with the runtime of package overlay, and [Search.Run] starts a process
+// for each test and seed. The runtime's side is in overlay's _added/runtime/sim_testing.go.
+package gotest
+
+import (
+	"context"
+	"debug/buildinfo"
+	"encoding/json"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/harness/overlay"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
+)
+
+// recordScript is what `go test -exec` starts instead of a test binary. It saves the binary, its
+// directory and its arguments. So the go command itself interprets all packages and flags.
+const recordScript = `saved=$(mktemp -d "$GOSIM_BUILD/package.XXXXXX") && cp "$1" "$saved/sim.test" && shift &&
+printf "%s\000" "$PWD" "$@" >"$saved/command"`
+
+// A Binary is the compiled tests of one package.
+type Binary struct {
+	importPath string
+	path, dir  string
+	args       []string
+	cpuMax     time.Duration // of one run
+}
+
+// CacheDir creates and returns the directory for the patched sources and the builds.
+func CacheDir() (string, error) {
+	dir, err := os.UserCacheDir()
+	if err == nil {
+		dir = filepath.Join(dir, "lockstep", "sim-test")
+		err = os.MkdirAll(dir, 0o755)
+	}
+	return dir, exit.Wrap(exit.Unavailable, "set XDG_CACHE_HOME to a directory that can be written", err)
+}
+
+// Build compiles what `go test args...` would run, into an empty directory within CacheDir. If that
+// fails, it writes the go command's output to errs.
+func Build(ctx context.Context, dir string, args []string, errs io.Writer) ([]*Binary, error) {
+	if runtime.GOOS != "linux" {
+		return nil, exit.New(exit.Unavailable, "run this command in a Linux container that has Go",
+			"tests can't be simulated on %s", runtime.GOOS)
+	}
+	toolchain, err := overlay.Prepare(ctx, filepath.Dir(dir))
+	if err != nil {
+		return nil, exit.Wrap(exit.Unavailable, "", err)
+	}
+	index := filepath.Join(dir, "overlay.json")
+	text, _ := json.Marshal(map[string]any{"Replace": toolchain.Replace}) // strings always have an encoding
+	if err := os.WriteFile(index, text, 0o644); err != nil {
+		return nil, err
+	}
+	own := []string{"test", "-count=1", "-vet=off", "-overlay", index, "-exec", "/bin/sh -c '" + recordScript + "' sh"}
+	cmd := exec.CommandContext(ctx, toolchain.Go, append(own, args...)...)
+	cmd.Env = slices.Concat(os.Environ(), toolchain.Env, []string{"GOSIM_BUILD=" + dir, "GOTMPDIR=" + dir})
+	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGINT) }
+	if output, err := cmd.CombinedOutput(); err != nil {
+		errs.Write(output)
+		return nil, exit.New(exit.BadData, "see the go command's output above", "the tests can't be built")
+	}
+
+	entries, err := os.ReadDir(dir)
+	var binaries []*Binary
+	for _, entry := range entries {
+		if strings.HasPrefix(entry.Name(), "package.") {
+			b, err := readBinary(filepath.Join(dir, entry.Name()))
+			if err != nil {
+				return nil, err
+			}
+			binaries = append(binaries, b)
+		}
+	}
+	slices.SortFunc(binaries, func(a, b *Binary) int { return strings.Compare(a.importPath, b.importPath) })
+	return binaries, err
+}
+
+// readBinary reads what recordScript has saved.
+func readBinary(saved string) (*Binary, error) {
+	b := &Binary{path: filepath.Join(saved, "sim.test"), cpuMax: runCPUMax}
+	info, err := buildinfo.ReadFile(b.path)
+	if err != nil {
+		return nil, err
+	}
+	command, err := os.ReadFile(filepath.Join(saved, "command"))
+	if err != nil {
+		return nil, err
+	}
+	words := strings.Split(strings.TrimSuffix(string(command), "\x00"), "\x00")
+	b.importPath, b.dir = strings.TrimSuffix(info.Path, ".test"), words[0]
+	for _, arg := range words[1:] {
+		switch name, value, _ := strings.Cut(arg, "="); name {
+		case "-test.v", "-test.run", "-test.gocoverdir":
+			continue
+		case "-test.timeout":
+			timeout, _ := time.ParseDuration(value) // the go command has validated it
+			b.cpuMax = max(runCPUMax, timeout/timeoutPerCPU)
+		}
+		b.args = append(b.args, arg)
+	}
+	return b, nil
+}
+
+// ShellWords joins words into a command line for a POSIX shell.
+func ShellWords(words []string) string {
+	quoted := make([]string, len(words))
+	for i, word := range words {
+		quoted[i] = quote.Word(word)
+	}
+	return strings.Join(quoted, " ")
+}

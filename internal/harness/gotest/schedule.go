@@ -1,0 +1,68 @@
+package gotest
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"time"
+)
+
+// A profile is the range of machines from which a seed draws one.
+const (
+	// Standard starves goroutines and slows the CPU, but a test with generous timeouts passes.
+	Standard = "standard"
+	// Overloaded adds stalls of up to a second, which most tests with a timeout can't survive.
+	Overloaded = "overloaded"
+)
+
+// A schedule holds the options of the patched runtime's scheduler. A step is the code between two
+// switch points.
+type schedule struct {
+	seed         uint64
+	step         time.Duration // the virtual time of a step
+	switchOneIn  int           // steps for each interruption
+	overtakeBits int           // up to 2^(bits-1) switches pass a runnable goroutine; 0: any is next
+	sleepOneIn   int           // interruptions for each stall; 0: no stalls
+	sleepMax     time.Duration // the longest stall
+	pauseOneIn   int           // stalls for each that stops all goroutines; 0: none does
+}
+
+// drawSchedule returns the schedule of a seed. Seed 0 is calm: goroutines run in turn.
+func drawSchedule(seed uint64, profile string) schedule {
+	s := schedule{seed: seed, step: 50 * time.Nanosecond, switchOneIn: 50_000, overtakeBits: 1}
+	if seed == 0 {
+		return s
+	}
+	const µs, ms = time.Microsecond, time.Millisecond
+	r := rand.New(rand.NewPCG(seed, 0))
+	s.switchOneIn = pick(r, 3, 10, 50, 500)
+	s.overtakeBits = pick(r, 0, 6, 12)
+	s.step = pick(r, s.step, s.step, µs/5, µs/5, µs, 5*µs)
+	s.sleepMax = pick(r, 0, 0, 100*µs, ms, 5*ms)
+	stallPerStep := pick(r, µs/5, 2*µs) // on average
+	if profile == Overloaded && r.IntN(5) > 0 {
+		s.step = pick(r, µs/5, µs, 5*µs, 20*µs, 100*µs)
+		s.sleepMax = pick(r, ms, 20*ms, 100*ms, 300*ms, time.Second)
+		s.pauseOneIn = pick(r, 0, 0, 4, 1)
+		stallPerStep = s.sleepMax / pick[time.Duration](r, 100, 500, 2000, 10_000, 50_000)
+	}
+	s.sleepOneIn = max(1, int(s.sleepMax/2/stallPerStep)/s.switchOneIn)
+	return s
+}
+
+func pick[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
+
+// env returns the variables from which the runtime reads s.
+func (s schedule) env() []string {
+	return strings.Fields(fmt.Sprintf(
+		"GOSIM_SEED=%d GOSIM_STEP=%d GOSIM_SWITCH=%d GOSIM_OVERTAKE=%d GOSIM_SLEEP=%d GOSIM_SLEEP_MAX=%d GOSIM_PAUSE=%d",
+		s.seed, s.step, s.switchOneIn, s.overtakeBits, s.sleepOneIn, s.sleepMax, s.pauseOneIn))
+}
+
+// String describes what helps to tell a race from a short timeout.
+func (s schedule) String() string {
+	if s.sleepMax == 0 {
+		return fmt.Sprintf("steps of %v, no stalls", s.step)
+	}
+	return fmt.Sprintf("steps of %v, stalls of up to %v", s.step, s.sleepMax)
+}

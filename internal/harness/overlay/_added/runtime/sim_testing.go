@@ -1,0 +1,164 @@
+package runtime
+
+// A test binary calls nothing of the simulation. If the environment has a seed, the runtime starts
+// a run that covers the init functions and main. Package gotest sets the variables, and reads the
+// lines that begin with simPrefix.
+
+import (
+	"internal/strconv"
+	"internal/stringslite"
+	_ "unsafe" // for go:linkname
+)
+
+const (
+	simPrefix = "\nlockstep sim: "
+	// simEpoch is the start of 2027. A test's clock begins within the next second, and not in 2000
+	// as synctest's does, when the certificates in a package's test data were not yet valid.
+	simEpoch = 1798761600e9
+)
+
+// SimTesting is true in the run of a test binary.
+var SimTesting bool
+
+var simTest struct {
+	initialized   bool // the init functions have returned
+	sampledMemory bool
+	start         int64 // in virtual time
+	realStart     int64
+}
+
+// simRunTest is called before the init functions. It returns only if there is no seed.
+func simRunTest() {
+	if gogetenv("GOSIM_SEED") == "" {
+		return
+	}
+	number := func(name string) uint64 {
+		n, _ := strconv.ParseUint(gogetenv("GOSIM_"+name), 10, 64)
+		return n
+	}
+	unlockOSThread()
+	SimTesting = true
+	simTest.realStart = simRealTime()
+	SimRun(SimOptions{
+		Seed: number("SEED"), SwitchOneIn: number("SWITCH"), SleepOneIn: number("SLEEP"),
+		SleepMax: int64(number("SLEEP_MAX")), StepTime: int64(number("STEP")), OvertakeBits: number("OVERTAKE"),
+		PauseOneIn: number("PAUSE"), Trace: number("TRACE") != 0,
+	}, simMain)
+}
+
+// simMain is renamed because a goroutine that starts in package runtime joins no bubble.
+//
+//go:linkname simMain simulation.main
+func simMain() {
+	simTest.start = simEpoch + int64(rand()%1e9)
+	sim.bubble.now = simTest.start
+	doInit(firstmoduledata.inittasks)
+	simTest.initialized = true
+	main := main_main // The linker allows only an indirect call.
+	main()
+	os_beforeExit(0)
+	exit(0)
+}
+
+// simReport prints a hash of the run and its virtual duration, when the program exits or crashes.
+func simReport() {
+	if SimTesting {
+		elapsed := sim.bubble.now - simTest.start
+		hash := sim.result.Schedule ^ uint64(simStreams.program) ^ uint64(elapsed)
+		print(simPrefix, "run ", hex(hash), " took ", elapsed, "ns, sampled memory: ", simTest.sampledMemory, "\n")
+	}
+}
+
+// SimUnsupported ends a test that does something which is not simulated.
+func SimUnsupported(action string) {
+	print(simPrefix, "not simulated: ", action)
+	if file, line := simTestCaller(); file != "" {
+		print(" (", file, ":", line, ")")
+	}
+	print("\n")
+	exit(2)
+}
+
+// simTestCaller returns the innermost caller in a test file, or "".
+func simTestCaller() (file string, line int32) {
+	var stack [256]uintptr
+	for _, pc := range stack[:callers(1, stack[:])] {
+		if file, line := funcline(findfunc(pc-1), pc-1); stringslite.HasSuffix(file, "_test.go") {
+			return file, line
+		}
+	}
+	return "", 0
+}
+
+// SimUnsupportedAfterInit is SimUnsupported for what libraries do in init functions, whether or not
+// a test uses the result.
+func SimUnsupportedAfterInit(action string) {
+	if simTest.initialized {
+		SimUnsupported(action)
+	}
+}
+
+// simMeasuresMemory ends a test of memory, which would pass without checking anything. Many servers
+// also sample the statistics in a goroutine of their own. That gets zeros, and the report says so.
+func simMeasuresMemory() {
+	if !simTest.initialized {
+		return
+	}
+	if file, _ := simTestCaller(); file != "" {
+		SimUnsupported("uses statistics of memory or the garbage collector")
+	}
+	simTest.sampledMemory = true
+}
+
+// SimFileTime ends a test that is about to see a time which the real clock gave to a file.
+func SimFileTime(unixNanos int64) {
+	const tickMax = 10e6 // File systems use a coarse clock.
+	if simTest.realStart-tickMax <= unixNanos && unixNanos <= simRealTime() {
+		SimUnsupported("reads the modification time of a new file")
+	}
+}
+
+func simRealTime() int64 {
+	seconds, nanos, _ := time_now()
+	return seconds*1e9 + int64(nanos)
+}
+
+// SimTestPoint is a switch point that only tests have.
+func SimTestPoint() {
+	if SimTesting {
+		simSwitchPoint()
+	}
+}
+
+// SimSleep lets virtual time pass, except in synctest.Test, where only timers do.
+func SimSleep(nanos int64) {
+	if getg().bubble == sim.bubble {
+		timeSleep(nanos)
+	}
+}
+
+// SimNow returns the virtual time of the run.
+func SimNow() int64 { return sim.bubble.now }
+
+// simVisibleBubble returns the caller's bubble, unless that is the one around an entire test
+// binary. So channels and wait groups can be shared with synctest.Test as usual.
+func simVisibleBubble() *synctestBubble {
+	if bubble := getg().bubble; !SimTesting || bubble != sim.bubble {
+		return bubble
+	}
+	return nil
+}
+
+// simLeaveBubble takes the caller of synctest.Test out of the run's bubble, so that it can become
+// the root of another. That has its own clock, and the same scheduler.
+func simLeaveBubble() {
+	gp := getg()
+	gp.timer = nil // A root must have no timer of a bubble.
+	sim.bubble.changegstatus(gp, _Grunning, _Gdead)
+	gp.bubble = nil
+}
+
+func simReenterBubble() {
+	getg().bubble = sim.bubble
+	sim.bubble.changegstatus(getg(), _Gdead, _Grunning)
+}
