@@ -67,7 +67,8 @@ type Run struct {
 // selects or lists tests.
 func (b *Binary) command(selector string, s schedule, temp string) (env, args []string) {
 	// The C library's resolver would open real sockets. Virtual time needs the timers of Go 1.23.
-	godebug := strings.TrimPrefix(os.Getenv("GODEBUG")+",netdns=go,asynctimerchan=0", ",")
+	// A signal for preemption can cut a system call short, such as one that reads a directory.
+	godebug := strings.TrimPrefix(os.Getenv("GODEBUG")+",netdns=go,asynctimerchan=0,asyncpreemptoff=1", ",")
 	gorace := strings.TrimSpace(os.Getenv("GORACE") + " atexit_sleep_ms=0")
 	env = append(s.env(), "TMPDIR="+temp, "GOTMPDIR=", "GODEBUG="+godebug, "GORACE="+gorace)
 	return env, append([]string{"-test.v", selector}, b.args...)

@@ -70,10 +70,14 @@ type Search struct {
 	KeepOutput  bool // of runs that pass, too
 	// Progress is called after each run, by one goroutine at a time.
 	Progress func(Run)
+
+	// running is shared by ordinary runs. Those that verify a failure hold it alone, or else a file
+	// that another run has locked would look like a repeatable failure.
+	running sync.RWMutex
 }
 
 // Run runs the search, and records the results in tests.
-func (s Search) Run(ctx context.Context, tests []*Test) error {
+func (s *Search) Run(ctx context.Context, tests []*Test) error {
 	for _, t := range tests {
 		t.Run, t.Runs = Run{Status: NotChecked, Reason: "did not run"}, map[Status]int{}
 	}
@@ -121,7 +125,7 @@ func (s Search) Run(ctx context.Context, tests []*Test) error {
 		if t.Status != Failed || t.Runs[Passed] > 0 {
 			return nil
 		}
-		calm, err := s.runOnce(ctx, t, 0, firstGOGC)
+		calm, err := s.runOnce(ctx, t, 0, firstGOGC, &s.running)
 		t.FailsCalm = calm.Status == Failed
 		if t.FailsCalm && calm.SampledMemory {
 			t.Status, t.Reason = NotChecked, "fails even with seed 0, perhaps because statistics of memory are zero"
@@ -131,13 +135,17 @@ func (s Search) Run(ctx context.Context, tests []*Test) error {
 }
 
 // runSeed runs a test once, or twice to see whether the run repeats.
-func (s Search) runSeed(ctx context.Context, t *Test, seed uint64) (Run, error) {
-	r, err := s.runOnce(ctx, t, seed, firstGOGC)
+func (s *Search) runSeed(ctx context.Context, t *Test, seed uint64) (Run, error) {
+	lock := s.running.RLocker()
+	r, err := s.runOnce(ctx, t, seed, firstGOGC, lock)
 	isSampled := r.Status == Passed && s.Repeat > 0 && (seed-s.From+1)%s.Repeat == 0
 	if err != nil || r.Status != Failed && !isSampled {
 		return r, err
 	}
-	again, err := s.runOnce(ctx, t, seed, secondGOGC)
+	if r.Status == Failed {
+		lock = &s.running
+	}
+	again, err := s.runOnce(ctx, t, seed, secondGOGC, lock)
 	repeats, cpu := again.Status == r.Status && again.Hash == r.Hash, r.cpu+again.cpu
 	if r.Status == Passed && again.Status == Failed {
 		r = again
@@ -146,7 +154,9 @@ func (s Search) runSeed(ctx context.Context, t *Test, seed uint64) (Run, error) 
 	return r, err
 }
 
-func (s Search) runOnce(ctx context.Context, t *Test, seed uint64, gogc string) (Run, error) {
+func (s *Search) runOnce(ctx context.Context, t *Test, seed uint64, gogc string, lock sync.Locker) (Run, error) {
+	lock.Lock()
+	defer lock.Unlock()
 	r, err := t.binary.run(ctx, "-test.run="+t.Pattern, drawSchedule(seed, s.Profile), gogc)
 	if r.Status == Failed && !strings.Contains(singleSpaced(r.Output), singleSpaced(s.Match)) {
 		r.Status = FailedOtherwise

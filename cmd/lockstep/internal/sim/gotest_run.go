@@ -73,7 +73,7 @@ func (s *testSettings) searchTests(ctx context.Context, tests []*gotest.Test) er
 		return fmt.Sprintf("%s %s of %s, %d failed", progress.Bar(share, 1),
 			human.Count(int(runs.Load()), "run"), human.Count(len(tests), "test"), failed.Load())
 	})()
-	return gotest.Search{
+	search := gotest.Search{
 		From: s.From, Seeds: s.Seeds, For: s.For, Profile: s.Profile, Match: s.match, Repeat: s.repeat,
 		Workers: s.Workers, FailFast: s.FailFast || s.match != "", KeepOutput: s.Verbose,
 		Progress: func(r gotest.Run) {
@@ -83,7 +83,8 @@ func (s *testSettings) searchTests(ctx context.Context, tests []*gotest.Test) er
 				failed.Add(1)
 			}
 		},
-	}.Run(ctx, tests)
+	}
+	return search.Run(ctx, tests)
 }
 
 // showProgress shows a status and the elapsed time, until stop is called.
