@@ -147,10 +147,8 @@ func newFaultHistory(t *testing.T) *faultHistory {
 	writeUpTo(22, 100<<10)
 	h.earlier = imageOf(t, one)
 	writeUpTo(26, 100<<10)
-	// Node 2 hears how far node 1 has come at the latest in a handshake.
-	two.stop()
-	two.start()
 	two.get("large")
+	two.awaitRecorded(1)
 	two.stop()
 	h.lagging = imageOf(t, two)
 	writeUpTo(72, 100<<10)
