@@ -258,6 +258,7 @@ func TestNamedFilesAndTestsExist(t *testing.T) {
 		// The files of Kubernetes, of Go that sim/nodes patches, and of raft-core are elsewhere.
 		isForeign := strings.HasPrefix(mention, "pkg/") || strings.HasPrefix(place, "internal/harness/overlay/") ||
 			strings.HasPrefix(place, "cmd/lockstep/lockstep-raft-core/defects/") ||
+			strings.HasPrefix(place, "docs/flaky-tests.md") || // TestSimTest checks its example
 			strings.HasPrefix(place, "docs/raft-core.md") && strings.HasSuffix(mention, ".go")
 		if !isForeign && !regexp.MustCompile(pattern).MatchString(all) {
 			t.Errorf("%s names %s, which does not exist", place, mention)

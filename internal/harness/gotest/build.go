@@ -8,6 +8,7 @@ import (
 	"context"
 	"debug/buildinfo"
 	"encoding/json"
+	"errors"
 	"io"
 	"os"
 	"os/exec"
@@ -36,7 +37,7 @@ type Binary struct {
 	cpuMax     time.Duration // of one run
 }
 
-// CacheDir creates and returns the directory for the patched sources and the builds.
+// CacheDir creates and returns the directory for the patched sources.
 func CacheDir() (string, error) {
 	dir, err := os.UserCacheDir()
 	if err == nil {
@@ -46,19 +47,26 @@ func CacheDir() (string, error) {
 	return dir, exit.Wrap(exit.Unavailable, "set XDG_CACHE_HOME to a directory that can be written", err)
 }
 
-// Build compiles what `go test args...` would run, into an empty directory within CacheDir. If that
-// fails, it writes the go command's output to errs.
+// Build compiles what `go test args...` would run, into an empty directory. If that fails, it
+// writes the go command's output to errs.
 func Build(ctx context.Context, dir string, args []string, errs io.Writer) ([]*Binary, error) {
 	if runtime.GOOS != "linux" {
 		return nil, exit.New(exit.Unavailable, "run this command in a Linux container that has Go",
 			"tests can't be simulated on %s", runtime.GOOS)
 	}
-	toolchain, err := overlay.Prepare(ctx, filepath.Dir(dir))
+	cache, err := CacheDir()
+	if err != nil {
+		return nil, err
+	}
+	toolchain, err := overlay.Prepare(ctx, cache)
+	if errors.Is(err, exec.ErrNotFound) {
+		return nil, exit.New(exit.Unavailable, "install Go from https://go.dev/dl", "the go command is not in PATH")
+	}
 	if err != nil {
 		return nil, exit.Wrap(exit.Unavailable, "", err)
 	}
 	index := filepath.Join(dir, "overlay.json")
-	text, _ := json.Marshal(map[string]any{"Replace": toolchain.Replace}) // strings always have an encoding
+	text, _ := json.Marshal(map[string]any{"Replace": toolchain.Replace}) // this can't fail
 	if err := os.WriteFile(index, text, 0o644); err != nil {
 		return nil, err
 	}

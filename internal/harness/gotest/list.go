@@ -79,7 +79,8 @@ func List(ctx context.Context, binaries []*Binary, f Filter) (tests []*Test, err
 		if len(names) == 0 && r.Status != Skipped {
 			tests = append(tests, &Test{Package: b.importPath, Name: "TestMain", Pattern: "^$", binary: b})
 		}
-		for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) { // x and x_test may share one
+		slices.Sort(names)
+		for _, name := range slices.Compact(names) { // packages x and x_test may share a name
 			if pattern := f.narrow(name); pattern != "" {
 				tests = append(tests, &Test{Package: b.importPath, Name: name, Pattern: pattern, binary: b})
 			}

@@ -57,7 +57,7 @@ type Run struct {
 	Hash     string `json:"trace_hash,omitempty"`
 	Repeats  *bool  `json:"repeats,omitempty"` // nil unless the seed ran twice
 	Output   string `json:"output,omitempty"`
-	// SampledMemory means that a goroutine outside the test's code got zeros for statistics of memory.
+	// SampledMemory means that a background goroutine got zeros for statistics of memory.
 	SampledMemory bool `json:"sampled_memory,omitempty"`
 
 	simulated, cpu time.Duration

@@ -21,7 +21,7 @@ type schedule struct {
 	seed         uint64
 	step         time.Duration // the virtual time of a step
 	switchOneIn  int           // steps for each interruption
-	overtakeBits int           // up to 2^(bits-1) switches pass a runnable goroutine; 0: any is next
+	overtakeBits int           // a goroutine waits for up to 2^(bits-1) others; 0: any is next
 	sleepOneIn   int           // interruptions for each stall; 0: no stalls
 	sleepMax     time.Duration // the longest stall
 	pauseOneIn   int           // stalls for each that stops all goroutines; 0: none does

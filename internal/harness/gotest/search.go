@@ -127,9 +127,6 @@ func (s *Search) Run(ctx context.Context, tests []*Test) error {
 		}
 		calm, err := s.runOnce(ctx, t, 0, firstGOGC, &s.running)
 		t.FailsCalm = calm.Status == Failed
-		if t.FailsCalm && calm.SampledMemory {
-			t.Status, t.Reason = NotChecked, "fails even with seed 0, perhaps because statistics of memory are zero"
-		}
 		return err
 	}))
 }

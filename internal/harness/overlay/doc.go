@@ -1,10 +1,12 @@
 // Package overlay patches the Go toolchain in use so that a seed determines a program's run.
 //
 // [Prepare] writes changed copies of some files of the standard library. A build that passes them
-// to the go command's flag -overlay, and sets [Tag], can use package simrt. The installed toolchain
-// is not modified. The edits to Go's files are in patches.go, and the code that they call is in
-// _added; start with _added/runtime/sim_sched.go. Such a build is only for simulation: even outside
-// a run it uses one CPU, runs no finalizers, and has a predictable crypto/rand.
+// to the go command's flag -overlay, and sets [Tag], can use package simrt of sim/nodes. A test
+// binary needs neither the tag nor an import; package gotest runs it. The installed toolchain is
+// not modified. The edits to Go's files are in patches.go and patches_testing.go, and the code that
+// they call is in _added; start with _added/runtime/sim_sched.go. Such a build is only for
+// simulation: even outside a run it uses one CPU, runs no finalizers, and has a predictable
+// crypto/rand.
 //
 // # Sources of nondeterminism
 //
@@ -28,6 +30,7 @@
 //	MemStats, GCStats, runtime/metrics      they are zero in a run
 //	The time zone                           simrt.Run selects UTC
 //	The network                             Dial and Listen call the functions of simrt.SetNetwork
+//	The network of a test                   its system calls on sockets are simulated
 //	Lazy initialization in libraries        each seed has its own operating-system process
 //
 // Package simrt lists what a program must avoid by itself. A seed belongs to one binary and one
@@ -43,12 +46,14 @@
 //     proc.go, synctest.go, time.go, chan.go, select.go, sema.go and rand.go in package runtime,
 //     and of the packages sync and internal/runtime/maps. In the complete standard library, look
 //     for new uses of cheaprand, nanotime, Hasher, Gosched, runqput and the field bubble. Verify
-//     that each new waitReason on which a program can block is in isIdleInSynctest, and that maps
-//     hash every key with a pointer through SimHash.
-//  4. Run the tests with -short=false. They build testdata/program and compare its runs.
+//     that each new waitReason on which a program can block is in simBlocks, and that maps hash
+//     every key with a pointer through SimHash.
+//  4. Run the tests of package simrt with -short=false, and TestSimTest in internal/e2e. They
+//     build programs and compare their runs.
 //  5. Run at least 100 seeds of whole nodes twice, with different values of GOGC. Rare sources show
 //     only there. If two runs differ, compare their output with simrt.Options.Trace: the goroutine
 //     before the first differing line did something that the seed does not determine. The columns
-//     show whether it drew a random number or hashed a new pointer.
-//  6. Update suggestedToolchain in overlay.go.
+//     show whether it drew a random number or hashed a new pointer. For a test, GOSIM_TRACE=1
+//     prints the same lines.
+//  6. Update suggestedToolchain in overlay.go, and simEpoch in _added/runtime/sim_testing.go.
 package overlay

@@ -37,9 +37,9 @@ process or statistics of memory, is reported as not checked. What follows -- goe
 
 Exit codes: 0 the tests that were checked passed; 1 a seed failed; 2 interrupted, nothing was checked, or --match found only other
 failures; 64 wrong flags; 65 the tests can't be built; 69 this platform or release of Go is not supported.`,
-		Example: `  lockstep sim test ./raft --run TestLeaderTransfer --seeds 200
-  lockstep sim test ./raft --run TestLeaderTransfer --match raft_test.go:212
-  lockstep sim test ./raft --run TestLeaderTransfer --seed 17 --debug
+		Example: `  lockstep sim test ./raft --run LeaderTransfer --seeds 200
+  lockstep sim test ./raft --run LeaderTransfer --match 'no leader'
+  lockstep sim test ./raft --run LeaderTransfer --seed 17 --debug
   lockstep sim test ./... --seeds 20 -- -short -race`,
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := s.complete(c, args); err != nil {

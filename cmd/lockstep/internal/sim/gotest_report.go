@@ -3,6 +3,7 @@ package sim
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +16,8 @@ import (
 
 // outputLinesMax is how much of a failure's output a search prints. A replay prints all of it.
 const outputLinesMax = 60
+
+var routineLine = regexp.MustCompile(`^ *(=== |--- PASS|--- SKIP)`)
 
 // testsJSON is the output of `sim test --json`.
 type testsJSON struct {
@@ -132,12 +135,18 @@ func (s *testSettings) printTest(t *gotest.Test, withPackage bool) {
 
 func (s *testSettings) printTestOutput(output string) {
 	lines := strings.Split(strings.TrimRight(output, "\n"), "\n")
-	if omitted := len(lines) - outputLinesMax; omitted > 1 && !s.Single && !s.Verbose {
-		note := fmt.Sprintf("[the replay shows %s]", human.Count(omitted, "more line"))
-		lines = slices.Replace(lines, outputLinesMax/2, outputLinesMax/2+omitted, note)
+	shorten := len(lines) > outputLinesMax && !s.Single && !s.Verbose
+	if shorten {
+		lines = slices.DeleteFunc(lines, routineLine.MatchString)
 	}
-	for _, line := range lines {
-		fmt.Fprintln(s.Out, "    "+line)
+	for i, line := range lines {
+		isAtEnd := min(i, len(lines)-1-i) < outputLinesMax/2
+		isMatch := s.match != "" && strings.Contains(line, s.match)
+		if !shorten || isAtEnd || isMatch {
+			fmt.Fprintln(s.Out, "    "+line)
+		} else if i == outputLinesMax/2 {
+			fmt.Fprintln(s.Out, "    [...] the replay shows all lines")
+		}
 	}
 }
 

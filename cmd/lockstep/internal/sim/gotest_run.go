@@ -20,11 +20,7 @@ import (
 
 // runTests runs `lockstep sim test`. Its error carries the exit code.
 func (s *testSettings) runTests(ctx context.Context) error {
-	cache, err := gotest.CacheDir()
-	if err != nil {
-		return err
-	}
-	dir, err := os.MkdirTemp(cache, "build")
+	dir, err := os.MkdirTemp("", "lockstep-sim-test")
 	if err != nil {
 		return err
 	}
@@ -41,7 +37,7 @@ func (s *testSettings) runTests(ctx context.Context) error {
 		return exit.Wrap(exit.Internal, "", err)
 	}
 	if s.debug {
-		return s.debugTest(ctx, filepath.Join(cache, "debug"), tests[0])
+		return s.debugTest(ctx, tests[0])
 	}
 	return s.reportTests(tests, time.Since(began), ctx.Err() != nil)
 }
@@ -109,9 +105,14 @@ func (s *settings) showProgress(status func() string) (stop func()) {
 	}
 }
 
-// debugTest builds a test with symbols into dir, where it stays, and starts dlv on it. A package
+// debugTest builds a test with symbols into the cache, and starts dlv on it. A package
 // without optimizations is easier to step through, but may give another run.
-func (s *testSettings) debugTest(ctx context.Context, dir string, want *gotest.Test) error {
+func (s *testSettings) debugTest(ctx context.Context, want *gotest.Test) error {
+	cache, err := gotest.CacheDir()
+	if err != nil {
+		return err
+	}
+	dir := filepath.Join(cache, "debug")
 	for _, optimizations := range []string{"-N -l", ""} {
 		os.RemoveAll(dir) // if it fails, so does Mkdir
 		if err := os.Mkdir(dir, 0o755); err != nil {

@@ -3,7 +3,8 @@
 // and prints and writes the results.
 //
 // Start at NewCommand and runSim. shrink.go and likelihood.go implement the subcommands that
-// analyze a failure, with the shared code in analysis.go. The files gotest_*.go implement `sim test`.
+// analyze a failure, with the shared code in analysis.go. The files gotest_*.go implement
+// `sim test`.
 package sim
 
 import (

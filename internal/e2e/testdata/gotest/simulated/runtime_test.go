@@ -71,3 +71,5 @@ func FuzzCorpus(f *testing.F) {
 	f.Add(1)
 	f.Fuzz(func(t *testing.T, n int) { equal(t, n, 1) })
 }
+
+func TestBackgroundStatistics(t *testing.T) { <-sampleMemory() }

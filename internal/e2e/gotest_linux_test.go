@@ -1,0 +1,146 @@
+package e2e
+
+import (
+	"debug/elf"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/internal/harness/gotest"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// userModule is a copy of testdata/gotest with an installed binary, both outside the checkout.
+type userModule struct{ dir, bin, cache, goCache string }
+
+func newUserModule(t *testing.T) userModule {
+	goCache, err := exec.Command("go", "env", "GOCACHE").Output()
+	require.NoError(t, err)
+	m := userModule{filepath.Join(t.TempDir(), "a user's $module"), t.TempDir(), t.TempDir(), string(goCache)}
+	require.NoError(t, os.CopyFS(m.dir, os.DirFS("testdata/gotest")))
+	require.NoError(t, exec.Command("cp", binary, filepath.Join(m.bin, "lockstep")).Run())
+	return m
+}
+
+// sh runs a command line in the module, and requires an exit code.
+func (m userModule) sh(t *testing.T, code int, line string) (stdout, stderr string) {
+	t.Helper()
+	var errs strings.Builder
+	cmd := exec.CommandContext(t.Context(), "sh", "-c", line)
+	cmd.Dir, cmd.Stderr = m.dir, &errs
+	cmd.Env = append(cmd.Environ(), "PATH="+m.bin+":"+os.Getenv("PATH"), "XDG_CACHE_HOME="+m.cache,
+		"GOCACHE="+strings.TrimSpace(m.goCache))
+	out, _ := cmd.Output()
+	require.Equal(t, code, cmd.ProcessState.ExitCode(), "%s\n%.5000s\n%s", line, out, &errs)
+	return string(out), errs.String()
+}
+
+// results runs a command line of `sim test` with --json, and returns the tests by name.
+func (m userModule) results(t *testing.T, code int, line string) map[string]gotest.Test {
+	t.Helper()
+	out, _ := m.sh(t, code, strings.Replace(line, "sim test", "sim test --json -", 1))
+	var result struct{ Tests []gotest.Test }
+	require.NoError(t, json.Unmarshal([]byte(out), &result))
+	require.NotEmpty(t, result.Tests)
+	tests := map[string]gotest.Test{}
+	for _, test := range result.Tests {
+		tests[test.Name] = test
+	}
+	return tests
+}
+
+func TestSimTest(t *testing.T) {
+	needs(t, "strace", "gcc")
+	t.Parallel()
+	m := newUserModule(t)
+	before := tree(t, m.dir)
+
+	t.Run("the race of the manual", func(t *testing.T) {
+		source, _ := m.sh(t, 0, "cat flaky/hits_test.go")
+		assert.Contains(t, document(t, "docs/flaky-tests.md"), source)
+		m.sh(t, 0, "lockstep sim test ./flaky --seed 0")
+		out, _ := m.sh(t, 1, "lockstep sim test ./flaky --from 1 --seeds 200")
+		assert.Regexp(t, `(?s)^FAILED: .*hits_test.go:18: 0 hits`, out)
+
+		// dlv may be missing, which decides the exit code.
+		debug := regexp.MustCompile(`debug: (.*)`).FindStringSubmatch(out)[1]
+		out, _ = m.sh(t, 0, "GOFLAGS=-buildvcs=false "+debug+" || true")
+		require.Contains(t, out, "gives the same run (failed)")
+		file, err := elf.Open(regexp.MustCompile(`\S+/sim\.test`).FindString(out))
+		require.NoError(t, err)
+		defer file.Close()
+		_, err = file.DWARF()
+		assert.NoError(t, err)
+	})
+
+	t.Run("failures repeat, or are reported as not repeatable", func(t *testing.T) {
+		tests := m.results(t, 1, "lockstep sim test ./failing ./flaky --from 1 --seeds 200")
+		for _, name := range []string{"TestLockOrder", "TestLostUpdateInSynctest", "TestLeakInSynctest"} {
+			require.Equal(t, gotest.Failed, tests[name].Status, name)
+			assert.True(t, *tests[name].Repeats, name)
+			assert.Equal(t, tests[name].Hash, m.results(t, 1, tests[name].Replay)[name].Hash, name)
+		}
+		assert.True(t, tests["TestLeakInSynctest"].FailsCalm)
+		assert.False(t, *tests["TestProcessID"].Repeats)
+		assert.Equal(t, map[gotest.Status]int{gotest.Passed: 200}, tests["TestShortTimeout"].Runs)
+	})
+
+	t.Run("match", func(t *testing.T) {
+		const search = "lockstep sim test ./failing --run Timeout --from 1 --seeds 200 --match "
+		m.sh(t, 1, m.results(t, 1, search+"' too slow (a.b)'")["TestShortTimeout"].Replay)
+		out, _ := m.sh(t, 2, search+"s.ow")
+		assert.Regexp(t, "^NOT FOUND", out)
+	})
+
+	t.Run("sockets behave as those of Linux, and none is real", func(t *testing.T) {
+		m.sh(t, 0, "go test ./simulated")
+		for name, test := range m.results(t, 0, "lockstep sim test ./simulated --from 0 --seeds 10 --repeat 1") {
+			assert.Equal(t, 10, test.Runs[gotest.Passed], "%s %s", name, test.Reason)
+			assert.Equal(t, []int{10, 0}, []int{test.Twice, test.Differed}, name)
+			assert.Equal(t, name == "TestBackgroundStatistics", test.SampledMemory, name)
+		}
+		_, calls := m.sh(t, 0, "strace -f --seccomp-bpf -e trace=%network,execve lockstep sim test ./simulated --seed 1")
+		assert.Contains(t, calls, "-test.run=^TestUDP$")
+		assert.NotContains(t, calls, "socket(")
+	})
+
+	t.Run("race detector", func(t *testing.T) {
+		const race = "CGO_ENABLED=1 lockstep sim test --seed 1 "
+		m.sh(t, 0, race+"./simulated -- -race")
+		out, _ := m.sh(t, 1, race+"./failing --run DataRace -- -race")
+		assert.Regexp(t, `(?s)WARNING: DATA RACE.*replay: .* -- -race\n`, out)
+		assert.NotContains(t, out, "NOT REPEATABLE")
+	})
+
+	t.Run("what is not simulated is not checked", func(t *testing.T) {
+		tests := m.results(t, 2, "lockstep sim test ./unchecked --seed 0")
+		for name, reason := range map[string]string{
+			"Child": "child process", "Allocations": "memory", "Collector": "garbage collector", "DNS": "DNS",
+			"Descriptors": "/proc", "Signal": "signal", "UnixSocket": "Unix socket", "OtherHost": "192.0.2.1:80",
+			"FileTime": "modification time", "Output": "64 MiB", "Spin": "spins", "BlockingCall": "blocks",
+		} {
+			assert.Equal(t, gotest.NotChecked, tests["Test"+name].Status, name)
+			assert.Contains(t, tests["Test"+name].Reason, reason)
+		}
+		assert.Contains(t, tests["TestSpin"].Output, "unchecked.TestSpin(", "the stacks show where it spins")
+		assert.Equal(t, gotest.Skipped, tests["TestSkipped"].Status)
+	})
+
+	t.Run("wrong arguments", func(t *testing.T) {
+		for args, code := range map[string]int{
+			"./flaky --run Nothing": 2, "./flaky --run Hit/nothing --seed 0": 2, "./missing": 65, "--run '('": 64,
+			"--match ' '": 64, "--debug": 64, "--seed 1 --seeds 2": 64, "-- -coverprofile=x": 64, "''": 64,
+		} {
+			m.sh(t, code, "lockstep sim test "+args)
+		}
+		_, errs := m.sh(t, 69, "GOARCH=386 lockstep sim test ./flaky")
+		assert.Contains(t, errs, "linux/386")
+	})
+
+	assert.Equal(t, before, tree(t, m.dir))
+}

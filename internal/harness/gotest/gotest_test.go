@@ -1,0 +1,78 @@
+package gotest
+
+import (
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/lib/process"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func FuzzAReplaySelectsTheSameTests(f *testing.F) {
+	for pattern, want := range map[string]string{
+		"":                "^TestA$",
+		"B":               "",
+		"B|A":             "^TestA$",
+		"A/x|B/y|Test/z":  "^TestA$/x|^TestA$/z",
+		"Test(A|B)/(x|y)": "^TestA$/(x|y)",
+		`[A/|]/a\|b`:      `^TestA$/a\|b`,
+	} {
+		filter, err := ParseFilter(pattern)
+		require.NoError(f, err)
+		assert.Equal(f, want, filter.narrow("TestA"), pattern)
+		f.Add(pattern)
+	}
+	f.Fuzz(func(t *testing.T, pattern string) {
+		filter, _ := ParseFilter(pattern)
+		if narrowed := filter.narrow("TestA"); narrowed != "" {
+			replay, err := ParseFilter(narrowed)
+			require.NoError(t, err)
+			assert.Equal(t, narrowed, replay.narrow("TestA"))
+			assert.Empty(t, replay.narrow("TestAB"))
+		}
+	})
+}
+
+func TestOnlyATestThatRanPasses(t *testing.T) {
+	for _, c := range []struct {
+		output string
+		exit   process.ExitStatus
+		want   Status
+	}{
+		{output: "no newline--- PASS: TestA (0.00s)\n    --- SKIP: TestA/x (0.00s)\n", want: Passed},
+		{output: "--- SKIP: TestA (0.00s)\n    --- PASS: TestA/x (0.00s)\n", want: Skipped},
+		{output: "--- PASS: TestA (0.00s)\ntesting: warning: no tests to run\n", want: Skipped},
+		{output: "", want: Skipped},
+		{output: "--- FAIL: TestA (0.00s)\n", want: Failed},
+		{"--- PASS: TestA (0.00s)\nleaked a goroutine\n", process.ExitStatus{Code: 1}, Failed},
+		{"--- FAIL: TestA (0.00s)\nlockstep sim: not simulated: x\n", process.ExitStatus{Code: 2}, NotChecked},
+		{"", process.ExitStatus{Code: -1, Signal: syscall.SIGKILL}, NotChecked},
+	} {
+		assert.Equal(t, c.want, classify(c.output, c.exit, "").Status, c.output)
+	}
+}
+
+func TestOneUncheckedSeedEndsNoSearchButIsReported(t *testing.T) {
+	test := Test{Runs: map[Status]int{}}
+	for seed, status := range []Status{NotChecked, Passed, Passed, NotChecked, Passed, NotChecked} {
+		test.record(Run{Seed: uint64(seed), Status: status})
+		assert.False(t, test.isSettled())
+		assert.Equal(t, NotChecked, test.Status)
+	}
+	test.record(Run{Seed: 7, Status: Failed})
+	test.record(Run{Seed: 6, Status: Failed})
+	assert.True(t, test.isSettled())
+	assert.EqualValues(t, 6, test.Seed, "the result does not depend on the number of workers")
+}
+
+func TestOnlyOverloadedMachinesStallForLong(t *testing.T) {
+	longest := map[string]time.Duration{}
+	for seed := range uint64(1000) {
+		for _, profile := range []string{Standard, Overloaded} {
+			longest[profile] = max(longest[profile], drawSchedule(seed, profile).sleepMax)
+		}
+	}
+	assert.Equal(t, map[string]time.Duration{Standard: 5 * time.Millisecond, Overloaded: time.Second}, longest)
+}
