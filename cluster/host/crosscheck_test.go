@@ -36,9 +36,8 @@ func (m *member) awaitLog(text string) {
 
 func (m *member) running() *Host { return m.host }
 
-// awaitRecorded waits until the member knows that the peer has committed all that it has itself.
-func (m *member) awaitRecorded(peer uint64) {
-	commit := m.host.Status().Commit
+// awaitRecorded waits until the member knows that the peer has committed an index.
+func (m *member) awaitRecorded(peer, commit uint64) {
 	eventually(m.t, "a report arrives", func() bool {
 		return m.host.record.Load().Greeting(peer).Yours.Commit >= commit
 	})
@@ -52,8 +51,9 @@ func TestAnEarlierCopyStopsWhenALaggingPeerHasRecordedMore(t *testing.T) {
 	copied.start()
 	lagging.mustPut("seen", "v")
 	copied.get("seen")
+	seen := copied.host.Machine().Applied() // the status may be a tick old
 	lagging.mustPut("seen", "v") // carries the commit index to the disks
-	lagging.awaitRecorded(copied.id)
+	lagging.awaitRecorded(copied.id, seen)
 	lagging.stop()
 	intact.mustPut("acknowledged", "v")
 	intact.kill()

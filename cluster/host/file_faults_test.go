@@ -146,9 +146,11 @@ func newFaultHistory(t *testing.T) *faultHistory {
 	}
 	writeUpTo(22, 100<<10)
 	h.earlier = imageOf(t, one)
-	writeUpTo(26, 100<<10)
+	writeUpTo(24, 100<<10)
+	later := one.host.Machine().Applied()
+	writeUpTo(26, 100<<10) // carries that commit index to the disks
 	two.get("large")
-	two.awaitRecorded(1)
+	two.awaitRecorded(1, later)
 	two.stop()
 	h.lagging = imageOf(t, two)
 	writeUpTo(72, 100<<10)
