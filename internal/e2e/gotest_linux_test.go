@@ -85,6 +85,7 @@ func TestSimTest(t *testing.T) {
 			assert.True(t, *tests[name].Repeats, name)
 			assert.Equal(t, tests[name].Hash, m.results(t, 1, tests[name].Replay)[name].Hash, name)
 		}
+		assert.Equal(t, gotest.Failed, tests["TestSignalBeforeWork"].Status)
 		assert.True(t, tests["TestLeakInSynctest"].FailsCalm)
 		assert.False(t, *tests["TestProcessID"].Repeats)
 		assert.Equal(t, map[gotest.Status]int{gotest.Passed: 200}, tests["TestShortTimeout"].Runs)
@@ -123,23 +124,30 @@ func TestSimTest(t *testing.T) {
 			"Child": "child process", "Allocations": "memory", "Collector": "garbage collector", "DNS": "DNS",
 			"Descriptors": "/proc", "Signal": "signal", "UnixSocket": "Unix socket", "OtherHost": "192.0.2.1:80",
 			"FileTime": "modification time", "Output": "64 MiB", "Spin": "spins", "BlockingCall": "blocks",
+			"SocketFile": "into a file",
 		} {
 			assert.Equal(t, gotest.NotChecked, tests["Test"+name].Status, name)
 			assert.Contains(t, tests["Test"+name].Reason, reason)
 		}
 		assert.Contains(t, tests["TestSpin"].Output, "unchecked.TestSpin(", "the stacks show where it spins")
 		assert.Equal(t, gotest.Skipped, tests["TestSkipped"].Status)
+		assert.NoDirExists(t, filepath.Join(m.dir, "unchecked/scratch"))
+		m.sh(t, 0, "lockstep sim test ./unchecked ./flaky --run 'Hit|Child' --seed 0")
+		m.sh(t, 2, "lockstep sim test ./unchecked ./flaky --run 'Hit|Output' --seed 0")
 	})
 
 	t.Run("wrong arguments", func(t *testing.T) {
 		for args, code := range map[string]int{
-			"./flaky --run Nothing": 2, "./flaky --run Hit/nothing --seed 0": 2, "./missing": 65, "--run '('": 64,
+			"./flaky --run Nothing": 2, "./simulated --run Synctest/nothing": 2, "./missing": 65, "--run '('": 64,
 			"--match ' '": 64, "--debug": 64, "--seed 1 --seeds 2": 64, "-- -coverprofile=x": 64, "''": 64,
+			"--json ./...": 64, "--json flaky/hits_test.go": 64, "./flaky -- -bogus": 64,
 		} {
 			m.sh(t, code, "lockstep sim test "+args)
 		}
 		_, errs := m.sh(t, 69, "GOARCH=386 lockstep sim test ./flaky")
 		assert.Contains(t, errs, "linux/386")
+		_, errs = m.sh(t, 64, "lockstep sim test -run X")
+		assert.Contains(t, errs, "write --run;")
 	})
 
 	assert.Equal(t, before, tree(t, m.dir))

@@ -47,6 +47,12 @@ func CacheDir() (string, error) {
 	return dir, exit.Wrap(exit.Unavailable, "set XDG_CACHE_HOME to a directory that can be written", err)
 }
 
+// TempDir is os.TempDir for processes in other directories.
+func TempDir() string {
+	dir, _ := filepath.Abs(os.TempDir()) // without a working directory, the build fails
+	return dir
+}
+
 // Build compiles what `go test args...` would run, into an empty directory. If that fails, it
 // writes the go command's output to errs.
 func Build(ctx context.Context, dir string, args []string, errs io.Writer) ([]*Binary, error) {
@@ -109,7 +115,7 @@ func readBinary(saved string) (*Binary, error) {
 	b.importPath, b.dir = strings.TrimSuffix(info.Path, ".test"), words[0]
 	for _, arg := range words[1:] {
 		switch name, value, _ := strings.Cut(arg, "="); name {
-		case "-test.v", "-test.run", "-test.gocoverdir":
+		case "-test.v", "-test.run", "-test.gocoverdir", "-test.coverprofile":
 			continue
 		case "-test.timeout":
 			timeout, _ := time.ParseDuration(value) // the go command has validated it

@@ -6,9 +6,16 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 )
 
-var testName = regexp.MustCompile(`(?m)^(Test|Example|Fuzz)[\pL\pN_]*$`)
+const noTests = "^$"
+
+var (
+	testName    = regexp.MustCompile(`(?m)^(Test|Example|Fuzz)[\pL\pN_]*$`)
+	unknownFlag = regexp.MustCompile(`flag provided but not defined: .*`)
+)
 
 // A Filter is a parsed argument of `go test -run`.
 type Filter []alternative
@@ -68,17 +75,21 @@ func (f Filter) narrow(name string) string {
 }
 
 // List returns the tests, examples and fuzz tests that f selects. Listing runs the init functions
-// and TestMain. If those don't succeed, the package is one test, whose runs show the reason.
+// and TestMain. If those exit early, the package is one test, whose runs show the reason.
 func List(ctx context.Context, binaries []*Binary, f Filter) (tests []*Test, err error) {
 	for _, b := range binaries {
 		r, err := b.run(ctx, "-test.list=.", drawSchedule(0, Standard), firstGOGC)
 		if err != nil {
 			return nil, fmt.Errorf("listing the tests of %s: %w", b.importPath, err)
 		}
-		names := testName.FindAllString(r.Output, -1)
-		if len(names) == 0 && r.Status != Skipped {
-			tests = append(tests, &Test{Package: b.importPath, Name: "TestMain", Pattern: "^$", binary: b})
+		if flag := unknownFlag.FindString(r.Output); flag != "" {
+			return nil, exit.New(exit.Usage, "check what follows --", "%s: %s", b.importPath, flag)
 		}
+		_, list, listed := strings.Cut(r.Output, "\nlockstep sim: tests\n")
+		if !listed {
+			tests = append(tests, &Test{Package: b.importPath, Name: "TestMain", Pattern: noTests, binary: b})
+		}
+		names := testName.FindAllString(list, -1)
 		slices.Sort(names)
 		for _, name := range slices.Compact(names) { // packages x and x_test may share a name
 			if pattern := f.narrow(name); pattern != "" {

@@ -1,6 +1,7 @@
 package gotest
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -17,19 +18,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
-	"github.com/prometheus/procfs"
-)
-
-// The limits of one run. None depends on how busy the machine is.
-const (
-	runCPUMax      = 20 * time.Second
-	timeoutPerCPU  = 30               // a longer -timeout raises runCPUMax to this fraction of it
-	blockedMax     = 10 * time.Second // asleep in a system call
-	memoryBytesMax = 4 << 30
-	outputBytesMax = 64 << 20
-
-	watchInterval = 100 * time.Millisecond
-	quitWaitMax   = 5 * time.Second // for the stacks of a run that is ended
 )
 
 // The second run of a seed collects garbage at other moments, which must not matter.
@@ -52,6 +40,7 @@ const (
 type Run struct {
 	Status   Status `json:"status"`
 	Reason   string `json:"reason,omitempty"` // why it was not checked
+	Ended    bool   `json:"ended,omitempty"`  // at a limit, so it may hang
 	Seed     uint64 `json:"seed"`
 	Schedule string `json:"schedule,omitempty"`
 	Hash     string `json:"trace_hash,omitempty"`
@@ -70,7 +59,8 @@ func (b *Binary) command(selector string, s schedule, temp string) (env, args []
 	// A signal for preemption can cut a system call short, such as one that reads a directory.
 	godebug := strings.TrimPrefix(os.Getenv("GODEBUG")+",netdns=go,asynctimerchan=0,asyncpreemptoff=1", ",")
 	gorace := strings.TrimSpace(os.Getenv("GORACE") + " atexit_sleep_ms=0")
-	env = append(s.env(), "TMPDIR="+temp, "GOTMPDIR=", "GODEBUG="+godebug, "GORACE="+gorace)
+	zone := cmp.Or(os.Getenv("TZ"), "UTC") // Loading the machine's zone would take steps.
+	env = append(s.env(), "TZ="+zone, "TMPDIR="+temp, "GOTMPDIR=", "GODEBUG="+godebug, "GORACE="+gorace)
 	return env, append([]string{"-test.v", selector}, b.args...)
 }
 
@@ -79,7 +69,7 @@ func (b *Binary) command(selector string, s schedule, temp string) (env, args []
 func (b *Binary) makeTempDir(selector string, seed uint64) (string, error) {
 	for attempt := 0; ; attempt++ {
 		hash := sha256.Sum256(fmt.Appendln(nil, b.importPath, selector, seed, attempt))
-		dir := filepath.Join(os.TempDir(), fmt.Sprintf("sim-test-%.6x", hash))
+		dir := filepath.Join(TempDir(), fmt.Sprintf("sim-test-%.6x", hash))
 		if err := os.Mkdir(dir, 0o700); !errors.Is(err, os.ErrExist) {
 			return dir, err
 		}
@@ -110,51 +100,19 @@ func (b *Binary) run(ctx context.Context, selector string, s schedule, gogc stri
 	}
 	exceeded := b.watch(ctx, p, output)
 	if exceeded != "" {
-		p.Signal(syscall.SIGQUIT)
+		requestStacks(p)
 		defer time.AfterFunc(quitWaitMax, func() { p.Signal(syscall.SIGKILL) }).Stop()
 	}
 	status := p.Wait()
 	text, err := io.ReadAll(io.NewSectionReader(output, 0, outputBytesMax))
 	if len(text) == outputBytesMax {
-		exceeded = fmt.Sprintf("prints over %d MiB", outputBytesMax>>20)
+		exceeded = tooMuchOutput
 	}
 	r := classify(string(text), status, exceeded)
 	r.Reason = strings.Replace(r.Reason, "("+b.dir+"/", "(", 1)
 	r.Seed, r.Schedule = s.seed, s.String()
 	r.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 	return r, errors.Join(err, ctx.Err())
-}
-
-// watch returns "" when the process has exited, or else the reason to end it.
-func (b *Binary) watch(ctx context.Context, p *process.Process, output *os.File) string {
-	var cpuSeconds float64
-	var blocked time.Duration
-	for {
-		select {
-		case <-p.Exited():
-			return ""
-		case <-ctx.Done():
-			return "was interrupted"
-		case <-time.After(watchInterval):
-		}
-		// These fail only if the process has just exited, and their zero values exceed no limit.
-		proc, _ := procfs.NewProc(p.PID)
-		stat, _ := proc.Stat()
-		written, _ := output.Seek(0, io.SeekCurrent)
-		blocked += watchInterval
-		if stat.State != "S" || stat.CPUTime() != cpuSeconds {
-			blocked, cpuSeconds = 0, stat.CPUTime()
-		}
-		switch {
-		case cpuSeconds > b.cpuMax.Seconds():
-			return fmt.Sprintf("spins, or needs over %v of CPU time (-- -timeout %v doubles that limit)",
-				b.cpuMax, 2*timeoutPerCPU*b.cpuMax)
-		case blocked > blockedMax:
-			return "blocks in a real system call"
-		case stat.ResidentMemory() > memoryBytesMax, written > outputBytesMax:
-			return fmt.Sprintf("uses over %d GiB of memory", memoryBytesMax>>30)
-		}
-	}
 }
 
 var (
@@ -179,12 +137,14 @@ func classify(output string, exit process.ExitStatus, exceeded string) Run {
 	switch unsupported := unsupportedLine.FindStringSubmatch(output); {
 	case unsupported != nil:
 		r.Reason = unsupported[1]
-		if started := subtestLine.FindAllStringSubmatch(output, -1); started != nil {
+		before, _, _ := strings.Cut(output, unsupported[0])
+		if started := subtestLine.FindAllStringSubmatch(before, -1); started != nil {
 			last := regexp.QuoteMeta(started[len(started)-1][1])
 			r.Reason += "; for its other subtests, try -- -skip " + quote.Word(last+"$")
 		}
 	case exceeded != "":
-		r.Reason = exceeded
+		r.Ended = true
+		r.Reason = fmt.Sprintf("%s, and was ended at %v of virtual time", exceeded, r.simulated.Round(time.Millisecond))
 	case exit.Signal == syscall.SIGKILL:
 		r.Reason = "was killed, perhaps for lack of memory"
 	case exit.Code != 0 && otherBubbleLine.MatchString(output):
@@ -210,6 +170,6 @@ func (t *Test) DebugCommand(profile string) (string, error) {
 	}
 	env, args := b.command(selector, drawSchedule(t.Seed, profile), temp)
 	dlv := []string{"dlv", "exec", "--allow-non-terminal-interactive", b.path, "--"}
-	return fmt.Sprintf("(cd %s && mkdir -m 700 %s && env %s; rm -rf %[2]s)",
-		quote.Word(b.dir), quote.Word(temp), ShellWords(slices.Concat(env, dlv, args))), os.Remove(temp)
+	return fmt.Sprintf("(cd %s && mkdir -m 700 %s && trap %s EXIT && env %s)", quote.Word(b.dir), quote.Word(temp),
+		quote.Word("rm -rf "+quote.Word(temp)), ShellWords(slices.Concat(env, dlv, args))), os.Remove(temp)
 }

@@ -158,6 +158,9 @@ func (s *Search) runOnce(ctx context.Context, t *Test, seed uint64, gogc string,
 	if r.Status == Failed && !strings.Contains(singleSpaced(r.Output), singleSpaced(s.Match)) {
 		r.Status = FailedOtherwise
 	}
+	if r.Status == Skipped && t.Pattern == noTests {
+		r.Status, r.Reason = NotChecked, "lists no tests"
+	}
 	if r.Status == Passed && !s.KeepOutput {
 		r.Output = ""
 	}

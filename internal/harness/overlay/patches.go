@@ -50,10 +50,10 @@ var runPatches = []patch{
 		onEntry("runtime/sigqueue.go", "signal_recv(", "simForbidWait()"),
 	}},
 	{reason: "operations on channels are switch points", edits: []edit{
-		onEntry("runtime/chan.go", "chansend(", "simSwitchPoint()"),
+		onEntry("runtime/chan.go", "chansend(", switchAround),
 		onEntry("runtime/chan.go", "chanrecv(", "simSwitchPoint()"),
-		onEntry("runtime/chan.go", "closechan(", "simSwitchPoint()"),
-		onEntry("runtime/select.go", "selectgo(", "simSwitchPoint()"),
+		onEntry("runtime/chan.go", "closechan(", switchAround),
+		onEntry("runtime/select.go", "selectgo(", switchAround),
 	}},
 	{reason: "operations on mutexes are switch points, and the scheduler knows who holds one", edits: []edit{
 		before("sync/mutex.go", "m.mu.Lock()", "simLock()"),
@@ -148,6 +148,10 @@ var runPatches = []patch{
 		onEntry("net/dial.go", "(lc *ListenConfig) Listen(", "if SimListen != nil { return SimListen(address) }"),
 	}},
 }
+
+// switchAround gives tests a second switch point, so that a goroutine which is woken can overtake
+// the next statement. A timer sends on the system stack, which allows no defer.
+const switchAround = "simSwitchPoint(); if SimTesting && getg() == getg().m.curg { defer simSwitchPoint() }"
 
 // maphashHasher is an expression that wraps SimHash in the signature of a map type's Hasher.
 const maphashHasher = "func(p unsafe.Pointer, h uintptr) uintptr " +

@@ -13,15 +13,21 @@ var testPatches = []patch{
 		onEntry("runtime/proc.go", "os_beforeExit(", "simReport()"),
 		onEntry("runtime/panic.go", "startpanic_m(", "simReport()"),
 	}},
+	{reason: "the list of tests is set apart from what TestMain prints", edits: []edit{
+		inTest("testing/testing.go", "listTests(", `fmt.Print("\nlockstep sim: tests\n")`),
+	}},
 	{reason: "checkers of goroutine leaks don't see the root of the bubble", edits: []edit{
 		replace("runtime/traceback.go", "!showf(gp)", "!showf(gp) || SimTesting && gp == sim.bubble.root"),
 	}},
-	{reason: "the clock, go statements, atomic types and system calls are switch points", edits: []edit{
+	{reason: "the clock, go statements, atomic types, wait groups and system calls are switch points", edits: []edit{
 		onEntry("runtime/time.go", "time_runtimeNow(", "SimTestPoint()"),
 		onEntry("runtime/proc.go", "Gosched(", "if !getg().sim.atPoint { SimTestPoint() }"),
 		after("runtime/proc.go", "runqput(pp, newg, true)\n\n\t\tif mainStarted {\n\t\t\twakep()\n\t\t}\n\t})",
 			"SimTestPoint()"),
 		replaceAll("sync/atomic/type.go", "(&x.v", "(simPoint(&x.v)"),
+		replaceAll("sync/atomic/type.go", "{ Store", "{ defer runtime.SimTestPoint(); Store"),
+		inTest("sync/waitgroup.go", "(wg *WaitGroup) Done(", "defer runtime.SimTestPoint()"),
+		inTest("sync/atomic/value.go", "(v *Value) Load(", "runtime.SimTestPoint()"),
 		replaceAll(syscallFile, "\truntime_exitsyscall()",
 			"\truntime_exitsyscall(); if runtime.SimTesting && err != EINTR && err != EAGAIN { runtime.SimSyscallDone() }"),
 	}},
@@ -57,10 +63,12 @@ var testPatches = []patch{
 		inTest("os/signal/signal.go", "cancel(", "return"),
 	}},
 	{reason: "a test that leaves the simulation is not checked", edits: []edit{
-		inTest("syscall/exec_unix.go", "forkExec(", `runtime.SimUnsupported("starts a child process")`),
+		inTest("syscall/exec_unix.go", "forkExec(", `return 0, simRefuse("starts a child process")`),
+		inTest("internal/poll/fd_unix.go", "DupCloseOnExec(",
+			`if fd >= runtime.SimFirstSocket { runtime.SimUnsupported("turns a socket into a file") }`),
 		inTest(syscallFile, "Open(", "simOpenFile(path)"),
 		replace("os/types_unix.go", "return fs.modTime",
 			"if runtime.SimTesting { runtime.SimFileTime(fs.modTime.UnixNano()) }; return fs.modTime"),
-		onEntry("runtime/cgocall.go", "cgocall(", `if SimTesting { SimUnsupportedAfterInit("calls C code") }`),
+		onEntry("runtime/cgocall.go", "cgocall(", `if simTest.initialized { SimAbort("calls C code") }`),
 	}},
 }

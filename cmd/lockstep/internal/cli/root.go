@@ -23,7 +23,7 @@ func ApplyRules(root *cobra.Command) {
 		if !c.HasParent() && strings.HasPrefix(err.Error(), "unknown flag") {
 			return Usagef(c, "%w; flags belong to a command, as in `lockstep kv put KEY VALUE --endpoints ADDRESS`", err)
 		}
-		return Usage(c, simplifyFlagError(err))
+		return Usage(c, simplifyFlagError(c, err))
 	})
 	makeBuiltinsStrict(root)
 	applyFlagRules(root)
@@ -75,9 +75,13 @@ func runHelp(help *cobra.Command, words []string) error {
 var parserDetails = regexp.MustCompile(`strconv\.\w+: parsing "[^"]*": |time: `)
 
 // simplifyFlagError rewrites an error of pflag for the user.
-func simplifyFlagError(err error) error {
+func simplifyFlagError(c *cobra.Command, err error) error {
 	text := parserDetails.ReplaceAllString(err.Error(), "")
 	if strings.HasPrefix(text, "unknown shorthand flag") { // for example, the argument -1
+		_, word, _ := strings.Cut(text, " in -")
+		if lookupFlag(c, "--"+word) != nil {
+			return errors.New(text + ": write --" + word)
+		}
 		text += ": write -- before arguments that begin with a dash"
 	}
 	return errors.New(text)

@@ -1,11 +1,9 @@
 package sim
 
 import (
-	"os"
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
@@ -35,8 +33,8 @@ slow the machine is, and all random numbers, so a failure can be replayed exactl
 Each test gets one seed after another until it fails. Seed 0 is a calm machine. A test that uses what is not simulated, such as a child
 process or statistics of memory, is reported as not checked. What follows -- goes to ` + "`go test`" + `.
 
-Exit codes: 0 the tests that were checked passed; 1 a seed failed; 2 interrupted, nothing was checked, or --match found only other
-failures; 64 wrong flags; 65 the tests can't be built; 69 this platform or release of Go is not supported.`,
+Exit codes: 0 the tests that were checked passed; 1 a seed failed; 2 interrupted, nothing was checked, a test was ended at a limit, or
+--match found only other failures; 64 wrong flags; 65 the tests can't be built; 69 this platform or release of Go is not supported.`,
 		Example: `  lockstep sim test ./raft --run LeaderTransfer --seeds 200
   lockstep sim test ./raft --run LeaderTransfer --match 'no leader'
   lockstep sim test ./raft --run LeaderTransfer --seed 17 --debug
@@ -45,7 +43,7 @@ failures; 64 wrong flags; 65 the tests can't be built; 69 this platform or relea
 			if err := s.complete(c, args); err != nil {
 				return err
 			}
-			ctx, stop := cli.NotifyContext(c, os.Interrupt, syscall.SIGTERM)
+			ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
 			defer stop()
 			return s.runTests(ctx)
 		},
@@ -96,6 +94,8 @@ func (s *testSettings) complete(c *cobra.Command, args []string) (err error) {
 	switch {
 	case s.Profile != gotest.Standard && s.Profile != gotest.Overloaded:
 		return cli.Usagef(c, "unknown profile %q: use %s or %s", s.Profile, gotest.Standard, gotest.Overloaded)
+	case strings.HasSuffix(s.JSON, "...") || strings.HasSuffix(s.JSON, ".go"):
+		return cli.Usagef(c, "--json would write to %s: put the packages before it", s.JSON)
 	case changed("match") && strings.TrimSpace(s.match) == "":
 		return cli.Usagef(c, "--match is blank")
 	case s.Single && slices.ContainsFunc([]string{"for", "seeds", "from"}, changed):

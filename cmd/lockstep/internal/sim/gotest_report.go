@@ -62,7 +62,7 @@ func (s *testSettings) reportTests(tests []*gotest.Test, wall time.Duration, int
 	fmt.Fprintf(s.Out, "%s: %s", strings.ToUpper(j.Verdict), human.Count(len(tests), "test"))
 	for _, status := range order {
 		if j.Counts[status] > 0 {
-			fmt.Fprintf(s.Out, ", %d %s", j.Counts[status], status)
+			fmt.Fprintf(s.Out, ", %s %s", human.Thousands(j.Counts[status]), status)
 		}
 	}
 	fmt.Fprintf(s.Out, " (%s from seed %d, %s simulated in %s)\n", human.Count(j.Runs, "run"), s.From,
@@ -90,6 +90,9 @@ func (j *testsJSON) verdict() (string, error) {
 	case j.Counts[gotest.FailedOtherwise] > 0:
 		return "not found", exit.New(exit.Undecided, "leave out times and ports, or search longer with --for",
 			"no failure had the text of --match")
+	case slices.ContainsFunc(j.Tests, func(t *gotest.Test) bool { return t.Ended }):
+		const hint = "-v shows its stacks; `-- -timeout 1m` fails a hang sooner, and 1h allows 2m of CPU time"
+		return "undecided", exit.New(exit.Undecided, hint, "a test was ended")
 	case len(j.Tests) == 0:
 		return "not checked", exit.New(exit.Undecided, "check the packages and --run", "no test was selected")
 	case j.Counts[gotest.Passed] == 0:
@@ -120,8 +123,8 @@ func (s *testSettings) printTest(t *gotest.Test, withPackage bool) {
 		fmt.Fprintf(s.Out, "failed otherwise: %s, in %s\n  replay: %s\n", name, human.Count(t.Runs[t.Status], "run"), t.Replay)
 	case t.Status == gotest.NotChecked:
 		fmt.Fprintf(s.Out, "not checked: %s %s\n", name, t.Reason)
-		if passed := t.Runs[gotest.Passed]; passed > 0 {
-			fmt.Fprintf(s.Out, "  but %s passed; replay: %s\n", human.Count(passed, "other seed"), t.Replay)
+		if passed := t.Runs[gotest.Passed]; passed > 0 || t.Ended {
+			fmt.Fprintf(s.Out, "  %s passed; replay: %s\n", human.Count(passed, "other seed"), t.Replay)
 		}
 	case t.Differed > 0:
 		fmt.Fprintf(s.Out, "not repeatable: %s passed, but two runs of a seed differed\n", name)

@@ -20,7 +20,7 @@ import (
 
 // runTests runs `lockstep sim test`. Its error carries the exit code.
 func (s *testSettings) runTests(ctx context.Context) error {
-	dir, err := os.MkdirTemp("", "lockstep-sim-test")
+	dir, err := os.MkdirTemp(gotest.TempDir(), "lockstep-sim-test")
 	if err != nil {
 		return err
 	}

@@ -55,3 +55,12 @@ func TestDataRace(t *testing.T) {
 	time.Sleep(time.Millisecond)
 	n++
 }
+
+func TestSignalBeforeWork(t *testing.T) {
+	dir, done := t.TempDir()+"/dir", make(chan struct{})
+	go func() { close(done); os.Mkdir(dir, 0o700) }()
+	<-done
+	if _, err := os.Stat(dir); err != nil {
+		t.Fatal(err)
+	}
+}

@@ -26,7 +26,7 @@ func TestLoopsLetTimePass(t *testing.T) {
 	time.AfterFunc(time.Millisecond, func() { typed.Store(true) })
 	for !typed.Load() {
 	}
-	for _, step := range []func(){runtime.Gosched, func() { time.Now() }} {
+	for _, step := range []func(){runtime.Gosched, func() { time.Now() }, func() { t.Context().Err() }} {
 		var done int32
 		time.AfterFunc(time.Millisecond, func() { atomic.StoreInt32(&done, 1) })
 		for atomic.LoadInt32(&done) == 0 {

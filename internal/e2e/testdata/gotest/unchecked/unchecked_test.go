@@ -10,7 +10,14 @@ import (
 	"testing"
 )
 
-func TestChild(t *testing.T)       { t.Fatal(exec.Command("true").Run()) }
+func init() { print("a partial line before the list of tests ") }
+
+func TestChild(t *testing.T) {
+	os.Mkdir("scratch", 0o700)
+	defer os.Remove("scratch")
+	t.Fatal(exec.Command("true").Run())
+}
+
 func TestAllocations(t *testing.T) { testing.AllocsPerRun(1, func() {}) }
 func TestCollector(t *testing.T)   { runtime.GC() }
 func TestDescriptors(t *testing.T) { os.ReadDir("/proc/self/fd") }
@@ -40,4 +47,9 @@ func TestBlockingCall(t *testing.T) {
 	ends := make([]int, 2)
 	syscall.Pipe(ends)
 	syscall.Read(ends[0], make([]byte, 1))
+}
+
+func TestSocketFile(t *testing.T) {
+	l, _ := net.Listen("tcp", "127.0.0.1:0")
+	t.Fatal(l.(*net.TCPListener).File())
 }

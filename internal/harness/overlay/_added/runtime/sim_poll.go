@@ -38,7 +38,7 @@ func simPollOpen(fd uintptr, pd *pollDesc) int {
 		return int(errno)
 	}
 	if fd >= uintptr(len(simPoll.pipes)) {
-		SimUnsupported("opens over 65,535 files")
+		SimAbort("opens over 65,535 files")
 	}
 	simPoll.pipes[fd] = pd
 	simPoll.pipesEnd = max(simPoll.pipesEnd, fd+1)
@@ -51,7 +51,7 @@ func simPollClock() int64 {
 		return nanotime()
 	}
 	if getg().bubble != sim.bubble {
-		SimUnsupported("sets a deadline of a socket or pipe in synctest.Test")
+		SimAbort("sets a deadline of a socket or pipe in synctest.Test")
 	}
 	return sim.bubble.now
 }

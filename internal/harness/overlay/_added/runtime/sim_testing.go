@@ -22,6 +22,7 @@ var SimTesting bool
 
 var simTest struct {
 	initialized   bool // the init functions have returned
+	unsupported   bool
 	sampledMemory bool
 	start         int64 // in virtual time
 	realStart     int64
@@ -69,13 +70,23 @@ func simReport() {
 	}
 }
 
-// SimUnsupported ends a test that does something which is not simulated.
+// SimUnsupported reports the first thing that a test does which is not simulated. The test
+// continues, so that it can remove its files.
 func SimUnsupported(action string) {
+	if simTest.unsupported {
+		return
+	}
+	simTest.unsupported = true
 	print(simPrefix, "not simulated: ", action)
 	if file, line := simTestCaller(); file != "" {
 		print(" (", file, ":", line, ")")
 	}
 	print("\n")
+}
+
+// SimAbort is SimUnsupported where the test can't continue.
+func SimAbort(action string) {
+	SimUnsupported(action)
 	exit(2)
 }
 
@@ -98,19 +109,20 @@ func SimUnsupportedAfterInit(action string) {
 	}
 }
 
-// simMeasuresMemory ends a test of memory, which would pass without checking anything. Many servers
-// also sample the statistics in a goroutine of their own. That gets zeros, and the report says so.
+// simMeasuresMemory reports a test of memory, which would pass without checking anything. Many
+// servers also sample the statistics in the background. They get zeros, and the result notes it.
 func simMeasuresMemory() {
 	if !simTest.initialized {
 		return
 	}
 	if file, _ := simTestCaller(); file != "" {
 		SimUnsupported("uses statistics of memory or the garbage collector")
+	} else {
+		simTest.sampledMemory = true
 	}
-	simTest.sampledMemory = true
 }
 
-// SimFileTime ends a test that is about to see a time which the real clock gave to a file.
+// SimFileTime reports a test that is about to see a time which the real clock gave to a file.
 func SimFileTime(unixNanos int64) {
 	const tickMax = 10e6 // File systems use a coarse clock.
 	if simTest.realStart-tickMax <= unixNanos && unixNanos <= simRealTime() {

@@ -68,6 +68,11 @@ func simCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {
 	return uintptr(n), 0, err
 }
 
+func simRefuse(action string) Errno {
+	runtime.SimUnsupported(action)
+	return ENOSYS
+}
+
 func simDispatch(trap uintptr, a *simArguments) (int, Errno) {
 	switch trap {
 	case SYS_CLOCK_GETTIME:
@@ -77,12 +82,14 @@ func simDispatch(trap uintptr, a *simArguments) (int, Errno) {
 	case simSysPidfdOpen:
 		return 0, ENOSYS // Package os then uses kill.
 	case SYS_KILL, SYS_TGKILL:
-		runtime.SimUnsupported("sends a signal")
+		return 0, simRefuse("sends a signal")
+	case SYS_SOCKETPAIR:
+		return 0, simRefuse("opens a Unix socket")
 	case SYS_GETRUSAGE:
 		runtime.SimUnsupportedAfterInit("reads its use of CPU and memory")
 	default:
 		if trap != SYS_SOCKET && a.n[0]-runtime.SimFirstSocket >= runtime.SimSocketsMax {
-			runtime.SimUnsupported("makes the system call " + strconv.Itoa(int(trap)))
+			return 0, simRefuse("makes the system call " + strconv.Itoa(int(trap)))
 		}
 		return simSocketCall(trap, a)
 	}
@@ -142,14 +149,14 @@ func simSocketCall(trap uintptr, a *simArguments) (n int, err Errno) {
 	case SYS_SPLICE, SYS_SENDFILE:
 		err = EINVAL // Package net then reads and writes.
 	case SYS_SENDMSG, SYS_RECVMSG:
-		runtime.SimUnsupported("calls sendmsg or recvmsg")
+		return 0, simRefuse("calls sendmsg or recvmsg")
 	default:
 		if trap != SYS_FCNTL || a.n[1] != F_SETFD {
-			runtime.SimUnsupported("makes the system call " + strconv.Itoa(int(trap)) + " on a socket")
+			return 0, simRefuse("makes the system call " + strconv.Itoa(int(trap)) + " on a socket")
 		}
 	}
 	if err == EAGAIN && s.blocking {
-		runtime.SimUnsupported("waits for a socket without package net")
+		return 0, simRefuse("waits for a socket without package net")
 	}
 	return n, err
 }
@@ -181,7 +188,7 @@ func (s *simSocket) putAddress(address netip.AddrPort, p, size unsafe.Pointer) {
 	}
 }
 
-// simOpenFile ends a test that asks Linux about the descriptors, memory or sockets of a process.
+// simOpenFile reports a test that asks Linux about the descriptors, memory or sockets of a process.
 func simOpenFile(path string) {
 	for _, name := range [...]string{"/fd", "/stat", "/statm", "/status", "/smaps", "/net/tcp", "/net/udp"} {
 		if stringslite.HasPrefix(path, "/proc/") && stringslite.HasSuffix(path, name) {

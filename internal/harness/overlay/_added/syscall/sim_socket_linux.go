@@ -55,9 +55,9 @@ func simOpenSocket(family, flags, protocol uintptr) (int, Errno) {
 	kind := flags &^ (SOCK_NONBLOCK | SOCK_CLOEXEC)
 	switch {
 	case family == AF_UNIX:
-		runtime.SimUnsupported("opens a Unix socket")
+		return 0, simRefuse("opens a Unix socket")
 	case family != AF_INET && family != AF_INET6, kind > SOCK_DGRAM, protocol == IPPROTO_ICMP:
-		runtime.SimUnsupported("opens a socket that is neither TCP nor UDP")
+		return 0, simRefuse("opens a socket that is neither TCP nor UDP")
 	case protocol > IPPROTO_UDP: // Package net tries multipath TCP first.
 		return 0, EPROTONOSUPPORT
 	}
@@ -68,7 +68,7 @@ func simOpenSocket(family, flags, protocol uintptr) (int, Errno) {
 // open gives s a descriptor.
 func (s *simSocket) open(flags uintptr) int {
 	if len(simNet.open) == runtime.SimSocketsMax {
-		runtime.SimUnsupported("opens over 65,536 sockets")
+		runtime.SimAbort("opens over 65,536 sockets")
 	}
 	for s.fd == 0 || simNet.open[s.fd] != nil {
 		s.fd = runtime.SimFirstSocket + simNet.descriptors%runtime.SimSocketsMax
@@ -169,7 +169,7 @@ func (s *simSocket) connect(to netip.AddrPort) Errno {
 	case listener == nil || !listener.listening:
 		return ECONNREFUSED
 	case len(listener.backlog) == simQueueMax:
-		runtime.SimUnsupported("fills the backlog of a listener")
+		return simRefuse("fills the backlog of a listener")
 	}
 	s.peer = &simSocket{
 		family: listener.family, kind: s.kind, options: maps.Clone(listener.options),
@@ -254,7 +254,7 @@ func (s *simSocket) sendPacket(b []byte, to netip.AddrPort) Errno {
 	from := simConcrete(s.local, to)
 	switch {
 	case receiver == nil && to.Port() == 53:
-		runtime.SimUnsupported("looks up a name in DNS")
+		return simRefuse("looks up a name in DNS")
 	case receiver == nil, receiver.remote.IsValid() && receiver.remote != from:
 		if s.remote.IsValid() {
 			s.err = ECONNREFUSED
