@@ -151,6 +151,8 @@ func classify(output string, exit process.ExitStatus, exceeded string) Run {
 		r.Reason = "shares a timer, channel or sync.Cond between synctest.Test and other code"
 	case exit.Code != 0:
 		r.Status = Failed
+	case r.Hash == "":
+		r.Reason = "redirects stderr, or exits without package os"
 	case hasResult("PASS") && !strings.Contains(output, "testing: warning: no tests to run"):
 		r.Status = Passed
 	case hasResult("FAIL"): // TestMain has ignored it

@@ -22,7 +22,7 @@ var SimTesting bool
 
 var simTest struct {
 	initialized   bool // the init functions have returned
-	unsupported   bool
+	unsupported   string
 	sampledMemory bool
 	start         int64 // in virtual time
 	realStart     int64
@@ -63,6 +63,9 @@ func simMain() {
 
 // simReport prints a hash of the run and its virtual duration, when the program exits or crashes.
 func simReport() {
+	if simTest.unsupported != "" { // again, in case that stderr was redirected
+		print(simPrefix, "not simulated: ", simTest.unsupported, "\n")
+	}
 	if SimTesting {
 		elapsed := sim.bubble.now - simTest.start
 		hash := sim.result.Schedule ^ uint64(simStreams.program) ^ uint64(elapsed)
@@ -73,10 +76,10 @@ func simReport() {
 // SimUnsupported reports the first thing that a test does which is not simulated. The test
 // continues, so that it can remove its files.
 func SimUnsupported(action string) {
-	if simTest.unsupported {
+	if simTest.unsupported != "" {
 		return
 	}
-	simTest.unsupported = true
+	simTest.unsupported = action
 	print(simPrefix, "not simulated: ", action)
 	if file, line := simTestCaller(); file != "" {
 		print(" (", file, ":", line, ")")
