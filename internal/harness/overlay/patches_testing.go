@@ -63,7 +63,8 @@ var testPatches = []patch{
 		inTest("os/signal/signal.go", "cancel(", "return"),
 	}},
 	{reason: "a test that leaves the simulation is not checked", edits: []edit{
-		inTest("syscall/exec_unix.go", "forkExec(", `return 0, simRefuse("starts a child process")`),
+		inTest("syscall/exec_unix.go", "forkExec(",
+			`runtime.SimUnsupported("starts a child process"); return 0, ENOSYS`),
 		inTest("internal/poll/fd_unix.go", "DupCloseOnExec(",
 			`if fd >= runtime.SimFirstSocket { runtime.SimUnsupported("turns a socket into a file") }`),
 		inTest(syscallFile, "Open(", "simOpenFile(path)"),

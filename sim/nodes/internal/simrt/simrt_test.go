@@ -93,3 +93,12 @@ func TestTheBatonHidesNoRace(t *testing.T) {
 	require.NoError(t, err, again)
 	assert.Equal(t, first, again)
 }
+
+// Without optimizations, the functions that must not grow the stack have their largest frames.
+func TestThePatchesLinkOnOtherPlatforms(t *testing.T) {
+	t.Setenv("GOARCH", "arm64")
+	for _, system := range []string{"linux", "darwin"} {
+		t.Setenv("GOOS", system)
+		build(t, "-gcflags=all=-N -l")
+	}
+}

@@ -50,15 +50,10 @@ func (a *simArguments) buffer() []byte { return unsafe.Slice((*byte)(a.p[1]), a.
 //
 //go:nosplit
 //go:norace
-//go:nocheckptr
 func simCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {
-	const addressMin = 4096
-	a := simArguments{n: [6]uintptr{a1, a2, a3, a4, a5, a6}}
-	for i := range a.n {
-		if a.n[i] >= addressMin {
-			a.p[i] = unsafe.Pointer(a.n[i])
-		}
-	}
+	var a simArguments
+	a.n = [6]uintptr{a1, a2, a3, a4, a5, a6}
+	a.p = [6]unsafe.Pointer{nil, simPointer(a2), simPointer(a3), simPointer(a4), simPointer(a5), simPointer(a6)}
 	runtime.SimTestPoint()
 	n, err := simDispatch(trap, &a)
 	runtime.SimTestPoint()
@@ -66,6 +61,16 @@ func simCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {
 		n = -1
 	}
 	return uintptr(n), 0, err
+}
+
+//go:nosplit
+//go:norace
+//go:nocheckptr
+func simPointer(n uintptr) unsafe.Pointer {
+	if n < 4096 { // The runtime allows no such pointer on a stack.
+		return nil
+	}
+	return unsafe.Pointer(n)
 }
 
 func simRefuse(action string) Errno {
