@@ -69,7 +69,7 @@ func TestSimTest(t *testing.T) {
 
 		// dlv may be missing, which decides the exit code.
 		debug := regexp.MustCompile(`debug: (.*)`).FindStringSubmatch(out)[1]
-		out, _ = m.sh(t, 0, "GOFLAGS=-buildvcs=false "+debug+" || true")
+		out, _ = m.sh(t, 0, debug+" || true")
 		require.Contains(t, out, "gives the same run (failed)")
 		file, err := elf.Open(regexp.MustCompile(`\S+/sim\.test`).FindString(out))
 		require.NoError(t, err)

@@ -118,7 +118,9 @@ func (s *testSettings) debugTest(ctx context.Context, want *gotest.Test) error {
 		if err := os.Mkdir(dir, 0o755); err != nil {
 			return err
 		}
-		tests, err := s.buildTests(ctx, dir, "-o", dir+"/", "-trimpath=false", "-gcflags="+optimizations)
+		// Without -o, or through GOFLAGS, the go command would omit what a debugger needs.
+		tests, err := s.buildTests(ctx, dir, "-o", dir+"/", "-trimpath=false", "-ldflags=", "-gcflags=all=",
+			"-gcflags="+optimizations)
 		if err != nil {
 			return err
 		}
