@@ -233,10 +233,11 @@ func (w *Watch) toFailure(err error) *Failure {
 	var stopped *watch.StoppedError
 	var rejected *cluster.Rejection
 	var invalid *kv.InvalidError
+	cause := context.Cause(w.ctx) // only once, since the server may cancel the watch at any moment
 	switch {
-	case errors.As(context.Cause(w.ctx), &end):
+	case errors.As(cause, &end):
 		return end.failure.withFacts(end.failure.Detail, facts)
-	case w.ctx.Err() != nil:
+	case cause != nil:
 		return FailClientGone
 	case errors.As(err, &compacted):
 		return Failures[outcome.ReasonCompacted].withFacts(fmt.Sprintf("the changes after revision %d are no longer "+
