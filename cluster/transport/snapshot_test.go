@@ -163,8 +163,9 @@ func TestASnapshotThatBreaksMidwayFailsOnBothSides(t *testing.T) {
 
 func TestASnapshotWhoseSourceFailsIsNotWhole(t *testing.T) {
 	a, b := newEndpoint(t, 1), newEndpoint(t, 2)
-	received := make(chan error, 1)
+	began, received := make(chan struct{}), make(chan error, 1)
 	b.snapshot = func(in *SnapshotReceiver) error {
+		close(began)
 		var got bytes.Buffer
 		err := receiveAll(in, &got)
 		received <- err
@@ -174,6 +175,7 @@ func TestASnapshotWhoseSourceFailsIsNotWhole(t *testing.T) {
 	n, broken := 0, errors.New("bit rot")
 	err := a.SendSnapshot(background(t), SnapshotHeader{Message: snapshotMessage(1, 2)}, func() ([]byte, error) {
 		if n++; n > 3 {
+			<-began // or else the connection may close before the header is sent
 			return nil, broken
 		}
 		return []byte("chunk"), nil
