@@ -36,7 +36,7 @@ func TestLeakInSynctest(t *testing.T) {
 }
 
 func TestProcessID(t *testing.T) {
-	time.Sleep(time.Duration(os.Getpid()))
+	time.Sleep(time.Second + time.Duration(os.Getpid()))
 	t.Fatal("differs each time")
 }
 
