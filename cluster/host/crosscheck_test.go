@@ -52,7 +52,7 @@ func TestAnEarlierCopyStopsWhenALaggingPeerHasRecordedMore(t *testing.T) {
 	lagging.mustPut("seen", "v")
 	copied.get("seen")
 	seen := copied.host.Machine().Applied() // the status may be a tick old
-	lagging.mustPut("seen", "v") // carries the commit index to the disks
+	lagging.mustPut("seen", "v")            // carries the commit index to the disks
 	lagging.awaitRecorded(copied.id, seen)
 	lagging.stop()
 	intact.mustPut("acknowledged", "v")
