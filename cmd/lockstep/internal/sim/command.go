@@ -73,6 +73,7 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 	}
 	f := c.Flags()
 	addSeedFlags(f, &s)
+	input.Optional(f, "json")
 	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], profileUsage)
 	input.PathVar(f, &s.Dir, "out", defaultDir, "directory for the results")
 	f.Uint64Var(&s.Seed, "seed", 0, "run this seed, in this process")
@@ -94,7 +95,6 @@ func addSeedFlags(f *pflag.FlagSet, s *settings) {
 	f.Uint64Var(&s.From, "from", 0, "the first seed; the others follow it (default: random)")
 	f.IntVar(&s.Workers, "workers", 0, "processes that run seeds; 0: one per CPU")
 	input.PathVar(f, &s.JSON, "json", "", jsonUsage)
-	input.Optional(f, "json")
 	f.BoolVar(&s.FailFast, "fail-fast", false, "stop at the first failure; seeds in progress still finish")
 }
 
