@@ -59,7 +59,7 @@ func (s schedule) env() []string {
 		s.seed, s.step, s.switchOneIn, s.overtakeBits, s.sleepOneIn, s.sleepMax, s.pauseOneIn))
 }
 
-// String describes what helps to tell a race from a short timeout.
+// String describes what helps to distinguish a race from a short timeout.
 func (s schedule) String() string {
 	if s.sleepMax == 0 {
 		return fmt.Sprintf("steps of %v, no stalls", s.step)

@@ -34,7 +34,8 @@ Each test gets one seed after another until it fails. Seed 0 is a calm machine. 
 process or statistics of memory, is reported as not checked. What follows -- goes to ` + "`go test`" + `.
 
 Exit codes: 0 the tests that were checked passed; 1 a seed failed; 2 interrupted, nothing was checked, a test was ended at a limit, or
---match found only other failures; 64 wrong flags; 65 the tests can't be built; 69 this platform or release of Go is not supported.`,
+--match found only other failures; 64 wrong flags; 65 the tests can't be built; 69 this platform or release of Go is not
+supported.`,
 		Example: `  lockstep sim test ./raft --run LeaderTransfer --seeds 200
   lockstep sim test ./raft --run LeaderTransfer --match 'no leader'
   lockstep sim test ./raft --run LeaderTransfer --seed 17 --debug
