@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -140,10 +141,10 @@ func (s *search) replayCommand(dir string, debugger bool) string {
 	for i := range parts {
 		parts[i] = "^" + regexp.QuoteMeta(parts[i]) + "$"
 	}
-	file, pattern := filepath.Join(dir, fleet.PlanName), quote(strings.Join(parts, "/"))
+	file, pattern := filepath.Join(dir, fleet.PlanName), quote.Word(strings.Join(parts, "/"))
 	goFlags, dlvFlags := "", ""
 	if tags := buildTags(); tags != "" {
-		goFlags, dlvFlags = " -tags "+quote(tags), " --build-flags="+quote("-tags "+tags)
+		goFlags, dlvFlags = " -tags "+quote.Word(tags), " --build-flags="+quote.Word("-tags "+tags)
 	}
 	command := "go test" + goFlags + " -run " + pattern
 	if debugger {
@@ -152,7 +153,7 @@ func (s *search) replayCommand(dir string, debugger bool) string {
 	if relative, err := filepath.Rel(packageDir, file); err == nil && filepath.IsLocal(relative) {
 		file = relative
 	}
-	return fmt.Sprintf("cd %s && SIMTEST_PLAN=%s %s", quote(packageDir), quote(file), command)
+	return fmt.Sprintf("cd %s && SIMTEST_PLAN=%s %s", quote.Word(packageDir), quote.Word(file), command)
 }
 
 // buildTags returns the tags with which the test was built. Without them it may not exist.
@@ -170,20 +171,12 @@ func buildTags() string {
 // packageDir is the directory in which go test starts a test: that of its package.
 var packageDir, _ = os.Getwd()
 
-// needsQuotes matches the characters that may mean something to a shell.
-var needsQuotes = regexp.MustCompile(`[^\w./-]`)
-
-// quote returns a word for a POSIX shell.
-func quote(word string) string {
-	if !needsQuotes.MatchString(word) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-}
+// unsafeInPath matches the characters that fileName replaces.
+var unsafeInPath = regexp.MustCompile(`[^\w./-]`)
 
 // fileName returns a relative path for a test's name.
 func fileName(test string) string {
-	return strings.ReplaceAll(needsQuotes.ReplaceAllString(test, "_"), "..", "__")
+	return strings.ReplaceAll(unsafeInPath.ReplaceAllString(test, "_"), "..", "__")
 }
 
 // encode returns a plan's file, whose first line says how to run it.

@@ -21,7 +21,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/harness/overlay"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
-	"github.com/lockstepdb/lockstep/internal/lib/quote"
 )
 
 // recordScript is what `go test -exec` starts instead of a test binary. It saves the binary, its
@@ -124,13 +123,4 @@ func readBinary(saved string) (*Binary, error) {
 		b.args = append(b.args, arg)
 	}
 	return b, nil
-}
-
-// ShellWords joins words into a command line for a POSIX shell.
-func ShellWords(words []string) string {
-	quoted := make([]string, len(words))
-	for i, word := range words {
-		quoted[i] = quote.Word(word)
-	}
-	return strings.Join(quoted, " ")
 }

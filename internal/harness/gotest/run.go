@@ -173,5 +173,5 @@ func (t *Test) DebugCommand(profile string) (string, error) {
 	env, args := b.command(selector, drawSchedule(t.Seed, profile), temp)
 	dlv := []string{"dlv", "exec", "--allow-non-terminal-interactive", b.path, "--"}
 	return fmt.Sprintf("(cd %s && mkdir -m 700 %s && trap %s EXIT && env %s)", quote.Word(b.dir), quote.Word(temp),
-		quote.Word("rm -rf "+quote.Word(temp)), ShellWords(slices.Concat(env, dlv, args))), os.Remove(temp)
+		quote.Word("rm -rf "+quote.Word(temp)), quote.Words(slices.Concat(env, dlv, args)...)), os.Remove(temp)
 }

@@ -6,11 +6,10 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"path/filepath"
-	"strings"
 	"syscall"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/linequeue"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 )
@@ -30,14 +29,9 @@ func IsTerminal(stream any) bool {
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 
-// ProgramName returns the name by which the user invoked this program, so that printed command
-// lines can be pasted into a shell.
-func ProgramName() string {
-	if strings.ContainsRune(os.Args[0], filepath.Separator) {
-		return os.Args[0]
-	}
-	return "lockstep"
-}
+// ProgramName returns the name by which the user invoked this program, quoted for a shell. Printed
+// command lines begin with it, since the program may not be on the PATH.
+func ProgramName() string { return quote.Word(os.Args[0]) }
 
 // QueueOutput replaces stdout and stderr with non-blocking queues. It is for commands that run as
 // long as a cluster does. Afterwards no output, not even the final error, waits for a stalled

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/harness/gotest"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 )
 
 // outputLinesMax is how much of a failure's output a search prints. A replay prints all of it.
@@ -166,5 +167,5 @@ func (s *testSettings) replayTestCommand(t *gotest.Test, namePackage bool, more 
 	if len(s.goFlags) > 0 {
 		words = slices.Concat(words, []string{"--"}, s.goFlags)
 	}
-	return s.Command + " " + gotest.ShellWords(words)
+	return s.Command + " " + quote.Words(words...)
 }
