@@ -48,6 +48,21 @@
 // slow, it sends the same read to two nodes, and moves if the other is repeatedly much faster. A
 // move never makes an outcome unknown, and a watch misses no change.
 //
+// # Another cluster at the same addresses
+//
+// docs/client.md says when the client adopts another cluster. It then opens a new session. It
+// recognizes a restore, even of another cluster's backup, by the jump of the revision:
+//
+//   - After a restore, leases, locks and places in queues continue if the backup has them. Watches
+//     and lists end with [ErrCompacted]. A write whose response was lost ends with [ErrUnknown],
+//     unless it has a request key.
+//   - In any other cluster they all end with [ErrOtherCluster], and that write's error also matches
+//     [ErrUnknown]. Discard the lease ids and revisions that you kept, since they may be reused.
+//
+// Replacing members, even all of them, ends no lease or watch. Identifying a node costs one round
+// trip and one operation of server.rate-max. Older nodes don't check the identity in each call, so
+// the client may miss that one has taken the address of a node that it has identified.
+//
 // # Files
 //
 //	client.go, range.go, txn.go, watch.go, lease.go, cluster.go, backup.go   the calls

@@ -43,6 +43,14 @@
 //   - Hashes differ from etcd's, and the database size excludes the history. Clients cannot raise
 //     alarms. A node without a quorum sends its own state as a snapshot, and logs a warning.
 //
+// Connections:
+//
+//   - The member list shows each node's etcd-address, with the host of its gRPC address instead of
+//     0.0.0.0. etcd=HOST:PORT in the node's own entry of peers advertises another address.
+//   - A gRPC client that is paused for 40 s answers no ping, and loses its connection. clientv3
+//     then resumes its watches. With python-etcd3, the program must watch again.
+//   - As in etcd, OPTIONS succeeds on any path, even without a quorum, so probes must use GET.
+//
 // Watches:
 //
 //   - Creating one needs a quorum if the client is clientv3. For others the node waits for a quorum

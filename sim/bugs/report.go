@@ -19,10 +19,10 @@ type Baseline struct {
 	Rows []Row
 }
 
-// WriteReport writes the page README.md of this package: the method, the total CPU time, and a
-// table that groups the bugs by the CPU time until they are found. command is the command line of
-// the measurement, and machine describes the hardware. If the baseline has rows, one sentence
-// compares the totals of the bugs that both measurements have.
+// WriteReport writes a page in Markdown with the method, the total CPU time, and a table that
+// groups the bugs by the CPU time until they are found. command is the command line of the
+// measurement, and machine describes the hardware. If the baseline has rows, one sentence compares
+// the totals of the bugs that both measurements have.
 func WriteReport(w io.Writer, rows []Row, command, machine string, baseline Baseline) error {
 	if len(rows) == 0 {
 		return fmt.Errorf("no bug was measured")
@@ -66,7 +66,7 @@ const reportHead = `# How fast the simulator finds planted bugs
 
 <!-- Written by the command below. -->
 
-This page shows how much CPU time [the simulator](../../docs/simulator.md) needs to find [planted bugs](bank) with random seeds. We chose these bugs ourselves; [the evaluation](../../docs/evaluation.md) has a fairer measure. The table [omits later bugs](bank/README.md), some of which a search has missed, and a bug may have become harder to find since it was measured.
+This page shows how much CPU time the simulator needs to find planted bugs with random seeds. We chose these bugs ourselves; docs/evaluation.md has a fairer measure.
 
 The times of the %d bugs in the table add up to %s of CPU time.%s
 

@@ -1,5 +1,5 @@
 // Command driver-etcd is the chaos harness's client for etcd's API. It uses etcd's clientv3 and
-// speaks the protocol of docs/chaos-other-stores.md. `lockstep chaos` starts it for `--driver
+// speaks the protocol of docs/format/driver.md. `lockstep chaos` starts it for `--driver
 // etcd`, and for `--driver lockstep-etcd` against Lockstep's nodes.
 //
 // It shares no code with Lockstep. With the main module in its build, etcd would be built with

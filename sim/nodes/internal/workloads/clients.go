@@ -78,7 +78,15 @@ var all = []workload{
 }
 
 // conditions are applied in runseed/conditions.go. They are workloads so that shrinking can drop
-// them.
+// them. Each seed draws some, also that of a saved plan:
+//
+//   - slow-steps: each use of a channel or mutex takes up to 4 µs, so timers fire during work.
+//   - slow-loops: during the faults, event loops sleep within a turn, for up to 2.5 s.
+//   - short-timeouts: servers time out after 200 to 700 ms, before their clients do.
+//   - bursts: four clients on each connection send their operations together.
+//   - knobs: internal limits are lowered, so small states run the code for large ones.
+//
+// The workload coordination expects timely answers, so it never meets slow-loops or short-timeouts.
 var conditions = []workload{
 	{"slow-steps", 40, false, nil},
 	{"slow-loops", 50, true, nil},
