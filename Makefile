@@ -20,7 +20,7 @@ BUILD   := github.com/lockstepdb/lockstep/cmd/lockstep/internal/build
 LDFLAGS := -X $(BUILD).version=$(VERSION) -X $(BUILD).commit=$(COMMIT)
 
 TOOLS     := $(CURDIR)/bin/tools
-PROTOS    := kv/kvpb bench/driver/kvstorepb cluster/internal/lockpb
+PROTOS    := kv/kvpb internal/lib/kvstorepb cluster/internal/lockpb
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
 IN_SIM_NODES := cd sim/nodes && GOWORK="$$PWD/shared-cache.work"

@@ -13,9 +13,9 @@ import (
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
 
-	"github.com/lockstepdb/lockstep/bench/driver/kvstorepb"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/internal/lib/kvstorepb"
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )

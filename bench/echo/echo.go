@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstepdb/lockstep/bench/driver/kvstorepb"
+	"github.com/lockstepdb/lockstep/internal/lib/kvstorepb"
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 	"google.golang.org/grpc"
 )

@@ -435,7 +435,7 @@ func TestReflection(t *testing.T) {
 	}
 	require.ElementsMatch(t, []string{"grpc.health.v1.Health", "grpc.reflection.v1.ServerReflection",
 		"grpc.reflection.v1alpha.ServerReflection", "lockstep.kv.v1.Cluster", "lockstep.kv.v1.KV",
-		"lockstep.kv.v1.Lease", "lockstep.kv.v1.TTL"}, names)
+		"lockstep.kv.v1.Lease", "lockstep.kv.v1.TTL", "kv_store_v1.KVStore"}, names)
 	require.NoError(t, g.Stop(ctx), "open reflection streams do not hold up a stop")
 }
 

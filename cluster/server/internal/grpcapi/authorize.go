@@ -41,6 +41,8 @@ func authorizeMessage(g *access.Grant, k service.Method, message any) *service.F
 		return service.AuthorizeTxn(g, q.Transaction)
 	case interface{ GetKey() []byte }:
 		return service.Authorize(g, k, q.GetKey())
+	case interface{ GetKey() string }:
+		return service.Authorize(g, k, bytesOf(q.GetKey()))
 	}
 	return f
 }

@@ -6,6 +6,7 @@
 //
 //   - kv.go, range.go, watch.go, lease.go, ttl.go, cluster.go, backup.go and health.go have the
 //     handlers. pipeline.go and pipeline_result.go serve streams of many operations.
+//   - kvstore.go serves the API of shrtyk/kv-store on the same address.
 //   - etcd_server.go builds the server of etcd's API, and the other etcd_*.go connect package etcd.
 //     gateway_call.go runs the same handlers for the JSON gateway.
 //   - frame_conn.go, call.go, sender.go, codec.go and decode.go keep gRPC's buffers within the

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/lib/kvstorepb"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
@@ -83,7 +84,7 @@ type healthService struct {
 // HealthServices are the service names that health checks accept. The empty name means the entire
 // server.
 var HealthServices = []string{"", kvpb.KV_ServiceDesc.ServiceName, kvpb.Lease_ServiceDesc.ServiceName,
-	kvpb.TTL_ServiceDesc.ServiceName, kvpb.Cluster_ServiceDesc.ServiceName}
+	kvpb.TTL_ServiceDesc.ServiceName, kvpb.Cluster_ServiceDesc.ServiceName, kvstorepb.KVStore_ServiceDesc.ServiceName}
 
 func servingStatus(service string, ready bool) healthpb.HealthCheckResponse_ServingStatus {
 	switch {

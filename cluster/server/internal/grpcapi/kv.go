@@ -26,6 +26,11 @@ func (k kvService) Get(ctx context.Context, q *kvpb.GetRequest) (*kvpb.GetRespon
 	if f := service.Invalid(s.Admission.InvalidKey(q.Key)); f != nil {
 		return nil, s.fail(ctx, f)
 	}
+	return s.get(ctx, q)
+}
+
+// get reads a key without validating it.
+func (s *Server) get(ctx context.Context, q *kvpb.GetRequest) (*kvpb.GetResponse, error) {
 	if err := s.linearize(ctx, q.Consistency); err != nil {
 		return nil, err
 	}

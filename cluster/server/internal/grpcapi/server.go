@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/lib/kvstorepb"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
@@ -15,7 +16,6 @@ import (
 	healthpb "google.golang.org/grpc/health/grpc_health_v1"
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/mem"
-	"google.golang.org/grpc/reflection"
 )
 
 // Server serves Lockstep's gRPC API and etcd's, each on its own listener.
@@ -61,15 +61,16 @@ func (s *Server) grpcCredentials() credentials.TransportCredentials {
 	return credentials.NewTLS(s.TLS)
 }
 
-// NewNativeServer returns the server of Lockstep's own API.
+// NewNativeServer returns the server of Lockstep's own API, which also has kv-store's service.
 func (s *Server) NewNativeServer() *grpc.Server {
 	g := s.newGRPCServer(s.StreamsMax, grpc.StreamInterceptor(s.interceptStream))
 	g.RegisterService(s.withAuth(&kvpb.KV_ServiceDesc), kvService{s: s})
 	g.RegisterService(s.withAuth(&kvpb.Lease_ServiceDesc), leaseService{s: s})
 	g.RegisterService(s.withAuth(&kvpb.TTL_ServiceDesc), ttlService{s: s})
 	g.RegisterService(s.withAuth(&kvpb.Cluster_ServiceDesc), clusterService{s: s})
+	g.RegisterService(s.withAuth(&kvstorepb.KVStore_ServiceDesc), kvStoreService{s: s})
 	g.RegisterService(s.withAuth(&healthpb.Health_ServiceDesc), healthService{s: s})
-	reflection.Register(g)
+	registerReflection(g)
 	return g
 }
 

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	_ "embed"
 	"net/http"
 	"strings"
@@ -24,6 +25,11 @@ var pages = map[string]func(*exchange){
 	"/docs/":        (*exchange).serveDocs,
 	"/ui":           (*exchange).redirectToKeyBrowser,
 	"/ui/":          (*exchange).serveKeyBrowser,
+
+	// shrtyk/kv-store describes its API at these paths.
+	"/swagger":            (*exchange).redirectToDocs,
+	"/swagger/":           (*exchange).redirectToDocs,
+	"/swagger/index.html": (*exchange).redirectToDocs,
 }
 
 // servePage serves every path that is not in routes. It ignores the query, since probes and
@@ -31,7 +37,7 @@ var pages = map[string]func(*exchange){
 func (x *exchange) servePage() {
 	serve, ok := pages[x.path]
 	if !ok {
-		x.writeProblem(problemPath, "Keys are under "+KeyPrefix+", the API's description under /docs/.")
+		x.writeProblem(problemPath, x.explainUnknownPath())
 		return
 	}
 	x.Method = service.MethodPage
@@ -40,6 +46,14 @@ func (x *exchange) servePage() {
 		return
 	}
 	serve(x)
+}
+
+func (x *exchange) explainUnknownPath() string {
+	if strings.TrimSuffix(x.path, "/") != "/metrics" {
+		return "Keys are under " + KeyPrefix + ", the API's description under /docs/."
+	}
+	url := cmp.Or(x.s.statusPageURL(x.r), "/") + "metrics"
+	return "Metrics are on the admin address (--admin-address), at " + url
 }
 
 // serveLivez is the liveness probe. It does not consult the node, so that the loss of a quorum does
@@ -148,6 +162,7 @@ func (x *exchange) serveDocs() {
 }
 
 func (x *exchange) redirectToDocs() {
-	x.w.Header().Set("Location", "docs/")
+	root := strings.Repeat("../", strings.Count(x.path, "/")-1)
+	x.w.Header().Set("Location", root+"docs/")
 	x.writeBody(http.StatusMovedPermanently, plainText, []byte("See /docs/\n"))
 }

@@ -72,10 +72,10 @@ var methods = [methodCount]struct {
 	grpc  string // gRPC methods of package lockstep.kv.v1, separated by spaces; or full names
 	etcd  string // like the field grpc, for methods of package etcdserverpb
 }{
-	MethodGet:          {"get", access.Read, traced | readsFirst, "KV/Get", ""},
+	MethodGet:          {"get", access.Read, traced | readsFirst, "KV/Get /kv_store_v1.KVStore/Get", ""},
 	MethodHead:         {"head", access.Read, readsFirst, "", ""},
-	MethodPut:          {"put", access.Write, traced, "KV/Put TTL/Put", "KV/Put"},
-	MethodDelete:       {"delete", access.Write, traced, "KV/Delete", "KV/DeleteRange"},
+	MethodPut:          {"put", access.Write, traced, "KV/Put TTL/Put /kv_store_v1.KVStore/Put", "KV/Put"},
+	MethodDelete:       {"delete", access.Write, traced, "KV/Delete /kv_store_v1.KVStore/Delete", "KV/DeleteRange"},
 	MethodOpenSession:  {"open_session", access.Write, traced, "KV/OpenSession", ""},
 	MethodCloseSession: {"close_session", access.Write, traced, "KV/CloseSession", ""},
 	MethodRange:        {"range", access.Read, traced, "KV/Range", "KV/Range"},

@@ -2,14 +2,16 @@
 // versions:
 // 	protoc-gen-go v1.36.12
 // 	protoc        (unknown)
-// source: lockstep/bench/driver/kvstorepb/kvstore.proto
+// source: lockstep/internal/lib/kvstorepb/kvstore.proto
 
-// The part of a third-party key-value service that the benchmark needs. Keys and values are text.
+// The gRPC API of shrtyk/kv-store, which nodes serve and the benchmark calls. Keys and values are
+// text.
 
 package kvstorepb
 
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
+	protoregistry "google.golang.org/protobuf/reflect/protoregistry"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
@@ -34,7 +36,7 @@ type Entry struct {
 
 func (x *Entry) Reset() {
 	*x = Entry{}
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[0]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[0]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -46,7 +48,7 @@ func (x *Entry) String() string {
 func (*Entry) ProtoMessage() {}
 
 func (x *Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[0]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[0]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -59,7 +61,7 @@ func (x *Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Entry.ProtoReflect.Descriptor instead.
 func (*Entry) Descriptor() ([]byte, []int) {
-	return file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescGZIP(), []int{0}
+	return file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescGZIP(), []int{0}
 }
 
 func (x *Entry) GetKey() string {
@@ -85,7 +87,7 @@ type GetReq struct {
 
 func (x *GetReq) Reset() {
 	*x = GetReq{}
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[1]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[1]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -97,7 +99,7 @@ func (x *GetReq) String() string {
 func (*GetReq) ProtoMessage() {}
 
 func (x *GetReq) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[1]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[1]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -110,7 +112,7 @@ func (x *GetReq) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetReq.ProtoReflect.Descriptor instead.
 func (*GetReq) Descriptor() ([]byte, []int) {
-	return file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescGZIP(), []int{1}
+	return file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescGZIP(), []int{1}
 }
 
 func (x *GetReq) GetKey() string {
@@ -129,7 +131,7 @@ type GetResp struct {
 
 func (x *GetResp) Reset() {
 	*x = GetResp{}
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[2]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -141,7 +143,7 @@ func (x *GetResp) String() string {
 func (*GetResp) ProtoMessage() {}
 
 func (x *GetResp) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[2]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -154,7 +156,7 @@ func (x *GetResp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetResp.ProtoReflect.Descriptor instead.
 func (*GetResp) Descriptor() ([]byte, []int) {
-	return file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescGZIP(), []int{2}
+	return file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *GetResp) GetEntry() *Entry {
@@ -174,7 +176,7 @@ type PutReq struct {
 
 func (x *PutReq) Reset() {
 	*x = PutReq{}
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[3]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -186,7 +188,7 @@ func (x *PutReq) String() string {
 func (*PutReq) ProtoMessage() {}
 
 func (x *PutReq) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[3]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -199,7 +201,7 @@ func (x *PutReq) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutReq.ProtoReflect.Descriptor instead.
 func (*PutReq) Descriptor() ([]byte, []int) {
-	return file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescGZIP(), []int{3}
+	return file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *PutReq) GetKey() string {
@@ -224,7 +226,7 @@ type PutResp struct {
 
 func (x *PutResp) Reset() {
 	*x = PutResp{}
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[4]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -236,7 +238,7 @@ func (x *PutResp) String() string {
 func (*PutResp) ProtoMessage() {}
 
 func (x *PutResp) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[4]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -249,7 +251,7 @@ func (x *PutResp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutResp.ProtoReflect.Descriptor instead.
 func (*PutResp) Descriptor() ([]byte, []int) {
-	return file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescGZIP(), []int{4}
+	return file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescGZIP(), []int{4}
 }
 
 type DeleteReq struct {
@@ -261,7 +263,7 @@ type DeleteReq struct {
 
 func (x *DeleteReq) Reset() {
 	*x = DeleteReq{}
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[5]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -273,7 +275,7 @@ func (x *DeleteReq) String() string {
 func (*DeleteReq) ProtoMessage() {}
 
 func (x *DeleteReq) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[5]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -286,7 +288,7 @@ func (x *DeleteReq) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteReq.ProtoReflect.Descriptor instead.
 func (*DeleteReq) Descriptor() ([]byte, []int) {
-	return file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescGZIP(), []int{5}
+	return file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *DeleteReq) GetKey() string {
@@ -304,7 +306,7 @@ type DeleteResp struct {
 
 func (x *DeleteResp) Reset() {
 	*x = DeleteResp{}
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[6]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -316,7 +318,7 @@ func (x *DeleteResp) String() string {
 func (*DeleteResp) ProtoMessage() {}
 
 func (x *DeleteResp) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes[6]
+	mi := &file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -329,14 +331,14 @@ func (x *DeleteResp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteResp.ProtoReflect.Descriptor instead.
 func (*DeleteResp) Descriptor() ([]byte, []int) {
-	return file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescGZIP(), []int{6}
+	return file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescGZIP(), []int{6}
 }
 
-var File_lockstep_bench_driver_kvstorepb_kvstore_proto protoreflect.FileDescriptor
+var File_lockstep_internal_lib_kvstorepb_kvstore_proto protoreflect.FileDescriptor
 
-const file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDesc = "" +
+const file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDesc = "" +
 	"\n" +
-	"-lockstep/bench/driver/kvstorepb/kvstore.proto\x12\vkv_store_v1\"/\n" +
+	"-lockstep/internal/lib/kvstorepb/kvstore.proto\x12\vkv_store_v1\"/\n" +
 	"\x05Entry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value\"\x1a\n" +
@@ -355,22 +357,22 @@ const file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDesc = "" +
 	"\aKVStore\x120\n" +
 	"\x03Get\x12\x13.kv_store_v1.GetReq\x1a\x14.kv_store_v1.GetResp\x120\n" +
 	"\x03Put\x12\x13.kv_store_v1.PutReq\x1a\x14.kv_store_v1.PutResp\x129\n" +
-	"\x06Delete\x12\x16.kv_store_v1.DeleteReq\x1a\x17.kv_store_v1.DeleteRespB7Z5github.com/lockstepdb/lockstep/bench/driver/kvstorepbb\x06proto3"
+	"\x06Delete\x12\x16.kv_store_v1.DeleteReq\x1a\x17.kv_store_v1.DeleteRespB7Z5github.com/lockstepdb/lockstep/internal/lib/kvstorepbb\x06proto3"
 
 var (
-	file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescOnce sync.Once
-	file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescData []byte
+	file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescOnce sync.Once
+	file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescData []byte
 )
 
-func file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescGZIP() []byte {
-	file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescOnce.Do(func() {
-		file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescData = protoimpl.X.CompressGZIP(unsafe.Slice(unsafe.StringData(file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDesc), len(file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDesc)))
+func file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescGZIP() []byte {
+	file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescOnce.Do(func() {
+		file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescData = protoimpl.X.CompressGZIP(unsafe.Slice(unsafe.StringData(file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDesc), len(file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDesc)))
 	})
-	return file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDescData
+	return file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDescData
 }
 
-var file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
-var file_lockstep_bench_driver_kvstorepb_kvstore_proto_goTypes = []any{
+var file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_lockstep_internal_lib_kvstorepb_kvstore_proto_goTypes = []any{
 	(*Entry)(nil),      // 0: kv_store_v1.Entry
 	(*GetReq)(nil),     // 1: kv_store_v1.GetReq
 	(*GetResp)(nil),    // 2: kv_store_v1.GetResp
@@ -379,7 +381,7 @@ var file_lockstep_bench_driver_kvstorepb_kvstore_proto_goTypes = []any{
 	(*DeleteReq)(nil),  // 5: kv_store_v1.DeleteReq
 	(*DeleteResp)(nil), // 6: kv_store_v1.DeleteResp
 }
-var file_lockstep_bench_driver_kvstorepb_kvstore_proto_depIdxs = []int32{
+var file_lockstep_internal_lib_kvstorepb_kvstore_proto_depIdxs = []int32{
 	0, // 0: kv_store_v1.GetResp.entry:type_name -> kv_store_v1.Entry
 	1, // 1: kv_store_v1.KVStore.Get:input_type -> kv_store_v1.GetReq
 	3, // 2: kv_store_v1.KVStore.Put:input_type -> kv_store_v1.PutReq
@@ -394,26 +396,28 @@ var file_lockstep_bench_driver_kvstorepb_kvstore_proto_depIdxs = []int32{
 	0, // [0:1] is the sub-list for field type_name
 }
 
-func init() { file_lockstep_bench_driver_kvstorepb_kvstore_proto_init() }
-func file_lockstep_bench_driver_kvstorepb_kvstore_proto_init() {
-	if File_lockstep_bench_driver_kvstorepb_kvstore_proto != nil {
+func init() { file_lockstep_internal_lib_kvstorepb_kvstore_proto_init() }
+func file_lockstep_internal_lib_kvstorepb_kvstore_proto_init() {
+	if File_lockstep_internal_lib_kvstorepb_kvstore_proto != nil {
 		return
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
+		TypeRegistry: new(protoregistry.Types),
 		File: protoimpl.DescBuilder{
+			FileRegistry:  new(protoregistry.Files),
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
-			RawDescriptor: unsafe.Slice(unsafe.StringData(file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDesc), len(file_lockstep_bench_driver_kvstorepb_kvstore_proto_rawDesc)),
+			RawDescriptor: unsafe.Slice(unsafe.StringData(file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDesc), len(file_lockstep_internal_lib_kvstorepb_kvstore_proto_rawDesc)),
 			NumEnums:      0,
 			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
-		GoTypes:           file_lockstep_bench_driver_kvstorepb_kvstore_proto_goTypes,
-		DependencyIndexes: file_lockstep_bench_driver_kvstorepb_kvstore_proto_depIdxs,
-		MessageInfos:      file_lockstep_bench_driver_kvstorepb_kvstore_proto_msgTypes,
+		GoTypes:           file_lockstep_internal_lib_kvstorepb_kvstore_proto_goTypes,
+		DependencyIndexes: file_lockstep_internal_lib_kvstorepb_kvstore_proto_depIdxs,
+		MessageInfos:      file_lockstep_internal_lib_kvstorepb_kvstore_proto_msgTypes,
 	}.Build()
-	File_lockstep_bench_driver_kvstorepb_kvstore_proto = out.File
-	file_lockstep_bench_driver_kvstorepb_kvstore_proto_goTypes = nil
-	file_lockstep_bench_driver_kvstorepb_kvstore_proto_depIdxs = nil
+	File_lockstep_internal_lib_kvstorepb_kvstore_proto = out.File
+	file_lockstep_internal_lib_kvstorepb_kvstore_proto_goTypes = nil
+	file_lockstep_internal_lib_kvstorepb_kvstore_proto_depIdxs = nil
 }

@@ -2,9 +2,10 @@
 // versions:
 // - protoc-gen-go-grpc v1.6.2
 // - protoc             (unknown)
-// source: lockstep/bench/driver/kvstorepb/kvstore.proto
+// source: lockstep/internal/lib/kvstorepb/kvstore.proto
 
-// The part of a third-party key-value service that the benchmark needs. Keys and values are text.
+// The gRPC API of shrtyk/kv-store, which nodes serve and the benchmark calls. Keys and values are
+// text.
 
 package kvstorepb
 
@@ -205,5 +206,5 @@ var KVStore_ServiceDesc = grpc.ServiceDesc{
 		},
 	},
 	Streams:  []grpc.StreamDesc{},
-	Metadata: "lockstep/bench/driver/kvstorepb/kvstore.proto",
+	Metadata: "lockstep/internal/lib/kvstorepb/kvstore.proto",
 }
