@@ -17,6 +17,8 @@ var (
 	pageHTML string
 	//go:embed docs.css
 	pageCSS string
+	//go:embed errors.yaml
+	errorsYAML []byte
 
 	docs = page.New(page.Source{HTML: pageHTML, Style: page.Document + pageCSS})
 )
@@ -30,6 +32,7 @@ type (
 		Title, Summary, Version, Description string
 		Sections                             []sectionView
 		Schemas                              []schemaView
+		Errors                               []map[string]any // the entries of errors.yaml
 	}
 	sectionView struct {
 		Name, Description string
@@ -133,6 +136,9 @@ func renderPage(root *yaml.Node) ([]byte, error) {
 	d.get("components", "schemas").each(func(name string, schema yamlNode) {
 		view.Schemas = append(view.Schemas, viewSchema(name, schema))
 	})
+	if err := yaml.Unmarshal(errorsYAML, &view.Errors); err != nil {
+		return nil, fmt.Errorf("errors.yaml: %w", err)
+	}
 	var b bytes.Buffer
 	if err := docs.Write(&b, view); err != nil {
 		return nil, fmt.Errorf("page: %w", err)
