@@ -31,7 +31,7 @@ var (
 type view struct {
 	Title, Lead, Began, Command string
 	Standing                    page.Standing
-	Facts                       []fact
+	Facts, Drivers              []fact
 	Warnings                    []string
 	Latency, Rate, Tail         template.HTML
 	Subjects                    []legend
@@ -79,6 +79,9 @@ func (r *Report) HTML(w io.Writer) error {
 		Rounds: len(r.Standings[0].Runs), Lines: r.lines(), Primary: bench.Primary(&r.Model).Name}
 	for i, s := range r.Standings {
 		v.Subjects = append(v.Subjects, legend{s.Name, i % colours})
+		if text := r.Drivers[s.Name]; text != "" {
+			v.Drivers = append(v.Drivers, fact{s.Name, text})
+		}
 	}
 	for _, figure := range r.rows() {
 		v.Rows = append(v.Rows, rowOf(figure))
@@ -128,11 +131,11 @@ func (r *Report) lines() (all []line) {
 	return all
 }
 
-// title returns the page's title: the problem, or else the first subject's throughput. The others
-// serve as comparisons, and may be no-op servers.
+// title returns the page's title. Its default describes the first subject, because the others serve
+// as comparisons, and may be no-op servers.
 func (r *Report) title() string {
 	throughput := bench.Table(r.Standings)[0].Cells[0].Median
-	return cmp.Or(r.Problem,
+	return cmp.Or(r.Headline, r.Problem,
 		fmt.Sprintf("%s: %s operations/s", r.Standings[0].Name, human.Thousands(int(math.Round(throughput)))))
 }
 

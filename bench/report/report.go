@@ -41,6 +41,10 @@ type Report struct {
 	// Problem says why the benchmark did not succeed, such as a missed bound. It may be empty.
 	Problem string
 	Engines map[string]string // by subject; only Lockstep has an engine
+	// Headline is the title of the page. The default is Problem, or the first subject's throughput.
+	Headline string
+	// Drivers says in a few words, by subject, which server was called and how. It may be nil.
+	Drivers map[string]string
 }
 
 // History is the result of the linearizability check of one store's history.

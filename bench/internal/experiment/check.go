@@ -15,6 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	harness "github.com/lockstepdb/lockstep/internal/harness/store"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/report"
@@ -67,7 +68,7 @@ func (t *testbed) recordHistory(s *subject) (_ *linearizability.Recorder, err er
 
 // check closes the recorder, checks the history for linearizability, and writes the HTML report to
 // the file page.
-func (f *historyFile) check(ctx context.Context, page string) (result verdict.Result, _ error) {
+func (f *historyFile) check(ctx context.Context, program, page string) (result verdict.Result, _ error) {
 	if err := f.recorder.Close(); err != nil {
 		return result, err
 	}
@@ -78,8 +79,9 @@ func (f *historyFile) check(ctx context.Context, page string) (result verdict.Re
 	h.Origin.File = historyName
 	began := time.Now()
 	result = linearizability.Check(ctx, h, linearizability.Options{})
+	command := program + " check " + quote.Word(f.file.Name())
 	return result, rundir.WriteFile(page, func(w io.Writer) error {
-		return report.HTML(w, report.Checked{History: h, Result: result, Command: "lockstep check " + f.file.Name(),
+		return report.HTML(w, report.Checked{History: h, Result: result, Command: command,
 			Nanoseconds: time.Since(began).Nanoseconds()})
 	})
 }
@@ -93,7 +95,7 @@ func (t *testbed) checkHistories(ctx context.Context) (failed, err error) {
 	for _, h := range t.histories {
 		t.show("checking the history of " + h.name)
 		page := filepath.Join(filepath.Dir(h.file.Name()), checkPageName)
-		r, err := h.check(ctx, page)
+		r, err := h.check(ctx, t.program, page)
 		if err != nil {
 			return nil, exit.Wrap(exit.Failure, "see "+t.dir, err)
 		}

@@ -13,15 +13,13 @@ import (
 	"github.com/lockstepdb/lockstep/bench/driver"
 	"github.com/lockstepdb/lockstep/bench/report"
 	"github.com/lockstepdb/lockstep/internal/engine"
-	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
 )
 
 // printRun prints the result of one run, and then its latencies, resource costs, errors and faults.
 func (t *testbed) printRun(r *bench.Result) {
-	fmt.Fprintf(t.out, "%s: %s operations/s, p99 %s\n\n%s\n%s\n\n", t.subjects[0].Name, human.Thousands(int(r.Rate())),
-		formatLatency(float64(r.Waited(.99))), t.report.Load(), report.Arrival(t.model))
+	fmt.Fprintf(t.out, "%s\n\n%s\n%s\n\n", t.summarizeRun(r), t.report.Load(), report.Arrival(t.model))
 	printTable(t.out, report.Lines(r, &t.model), false, func(line report.Line) []column {
 		l := line.Latencies
 		return []column{
@@ -54,7 +52,7 @@ var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' 
 // then a line for each store or client protocol.
 func (t *testbed) printComparison(valid bool) {
 	if valid {
-		t.printWinner()
+		fmt.Fprintln(t.out, t.summarizeComparison())
 		t.printEtcdRatios()
 		fmt.Fprintln(t.out)
 	}
@@ -72,36 +70,6 @@ func (t *testbed) printComparison(valid bool) {
 		"~ marks a ratio that may be chance (Mann-Whitney test, p >= 0.05). CPU time is per operation.\n"+
 		"Compare the %s: among this many other figures, one in twenty looks significant by chance.\n",
 		bench.Primary(&t.model).Name)
-}
-
-// printWinner prints the best subject, and its ratio to the second best. Servers that do no work
-// compete only if no store was measured.
-func (t *testbed) printWinner() {
-	ranked := t.measured(driver.Server.Stores)
-	if len(ranked) == 0 {
-		ranked = t.measured(func(driver.Server) bool { return true })
-	}
-	f := bench.Primary(&t.model)
-	median := func(s bench.Summary) float64 { return bench.RowOf(f, []bench.Summary{s}).Cells[0].Median }
-	slices.SortStableFunc(ranked, func(a, b bench.Summary) int { return cmp.Compare(median(a), median(b)) })
-	amount := formatLatency(median(ranked[0]))
-	if f.Higher {
-		slices.Reverse(ranked)
-		amount = report.Amount(f, median(ranked[0])) + "/s"
-	}
-	best := fmt.Sprintf("%s, with a %s of %s", ranked[0].Name, f.Name, amount)
-	if len(ranked) == 1 {
-		fmt.Fprintln(t.out, best)
-		return
-	}
-	c, verdict := bench.RowOf(f, []bench.Summary{ranked[1], ranked[0]}).Cells[1], "winner"
-	if !c.Differs() || isFailed(c) {
-		verdict = "no clear winner"
-	}
-	if c.Ratio > 0 {
-		best += fmt.Sprintf(", %s that of %s", report.Ratio(c), ranked[1].Name)
-	}
-	fmt.Fprintf(t.out, "%s: %s\n", verdict, best)
 }
 
 // printEtcdRatios compares Lockstep with etcd where both were called through etcd's API.
@@ -149,8 +117,7 @@ func (t *testbed) printRows(rows []bench.Row) {
 // printSweep prints the result of `bench sweep`, and then a line for each rate that was tried.
 func (t *testbed) printSweep(level bench.Level, f bench.Found, valid bool) {
 	if valid || t.report.Cut != "" {
-		t.printBest(f)
-		fmt.Fprintln(t.out)
+		fmt.Fprintf(t.out, "%s\n\n", t.summarizeSweep(f))
 	}
 	fmt.Fprintf(t.out, "%s: %s\nhighest rate with p99 <= %v for each kind of operation, "+
 		"failures <= %g%% and nothing dropped; latencies are those of the slowest kind\n\n%12s %10s %10s %10s\n",
@@ -162,29 +129,10 @@ func (t *testbed) printSweep(level bench.Level, f bench.Found, valid bool) {
 	}
 }
 
-func (t *testbed) printBest(f bench.Found) {
-	switch best := human.Thousands(int(f.Rate)); {
-	case f.Rate == 0 && t.report.Cut != "":
-		fmt.Fprintln(t.out, "no rate that was tried meets the bounds")
-	case t.report.Cut != "":
-		fmt.Fprintf(t.out, "highest rate so far: %s operations/s\n", best)
-	case f.Rate == 0 && f.AtLeast:
-		fmt.Fprintln(t.out, "no rate is known to meet the bounds: the load generator could not keep its schedule")
-	case f.Rate == 0:
-		fmt.Fprintln(t.out, "no rate meets the bounds")
-	case f.AtLeast:
-		fmt.Fprintf(t.out, "at least %s operations/s; the load generator is too slow here to try more\n", best)
-	default:
-		fmt.Fprintf(t.out, "highest rate: %s operations/s\n", best)
-	}
-}
-
 // printProblem begins the output with err, the reason why the command does not succeed, if any.
 func (t *testbed) printProblem(err error) {
-	if exit.CodeOf(err) == exit.Undecided {
-		fmt.Fprintf(t.out, "undecided: %v\n\n", err)
-	} else if err != nil {
-		fmt.Fprintf(t.out, "FAILED: %v\n\n", err)
+	if err != nil {
+		fmt.Fprintf(t.out, "%s\n\n", headline(err, ""))
 	}
 }
 
@@ -195,13 +143,18 @@ func (t *testbed) formatEngines() (lines string) {
 	return lines
 }
 
-// printFooter prints the engines, the verdicts of the linearizability checks, warnings about the
-// reliability of the figures, and the path of the HTML report.
+// printFooter prints the drivers and engines, the verdicts of the linearizability checks, warnings
+// about the reliability of the figures, and the path of the HTML report.
 func (t *testbed) printFooter() {
+	fmt.Fprintln(t.out)
+	printTable(t.out, t.subjects, true, func(s *subject) []column {
+		return []column{{"", s.Name}, {"", s.Driver.Text}}
+	})
+	fmt.Fprintln(t.out)
 	fmt.Fprint(t.out, t.formatEngines())
 	if t.check && t.report.Cut != "" {
 		fmt.Fprintf(t.out, "histories: not checked, because the measurement was cut short; "+
-			"`lockstep check %s` checks them\n", quote.Word(t.dir))
+			"`%s check %s` checks them\n", t.program, quote.Word(t.dir))
 	}
 	for _, h := range t.report.Histories {
 		fmt.Fprintf(t.out, "history of %s: %s\n", h.Store, h)

@@ -28,7 +28,7 @@ func TestAComparisonBeginsWithTheWinner(t *testing.T) {
 		if bed.out = &out; rate > 0 {
 			bed.model = bed.model.Rate(rate)
 		}
-		bed.printWinner()
+		out.WriteString(bed.summarizeComparison() + "\n")
 		bed.printEtcdRatios()
 		return out.String()
 	}

@@ -75,7 +75,7 @@ func runOnce(t *testbed) subcommand {
 			return err
 		}
 		t.report.Standings = []bench.Summary{{Name: s.Name, Runs: []*bench.Result{r}}}
-		return t.finish(ctx, nil, func(bool) { t.printRun(r) }, limits.checkRun(r))
+		return t.finish(ctx, nil, t.summarizeRun(r), func(bool) { t.printRun(r) }, limits.checkRun(r))
 	}}
 }
 
@@ -115,7 +115,8 @@ func sweep(t *testbed) subcommand {
 			}
 		}
 		t.report.Standings, t.report.Steps = []bench.Summary{standing}, found.Steps
-		return t.finish(ctx, aborted, func(valid bool) { t.printSweep(level, found, valid) }, limits.checkSweep(found))
+		print := func(valid bool) { t.printSweep(level, found, valid) }
+		return t.finish(ctx, aborted, t.summarizeSweep(found), print, limits.checkSweep(found))
 	}}
 }
 
@@ -147,7 +148,7 @@ func compare(t *testbed) subcommand {
 			return aborted
 		}
 		t.report.Standings = all
-		return t.finish(ctx, aborted, t.printComparison, limits.checkComparison(&t.model, all))
+		return t.finish(ctx, aborted, t.summarizeComparison(), t.printComparison, limits.checkComparison(&t.model, all))
 	}}
 }
 
@@ -155,11 +156,13 @@ func compare(t *testbed) subcommand {
 // results with the function `print`. `aborted` is the error that cut the measurement short, or nil.
 // `missed` describes a performance threshold that was missed, or is empty. finish returns the most
 // serious problem: the abort, then a failed check, then the missed threshold. The results are valid
-// if there is neither of the first two.
+// if there is neither of the first two. `summary` is the line with which `print` begins.
 //
 // The results of an aborted measurement are as valid as those of a shorter measurement, so they are
 // reported. They are marked as partial, and neither histories nor thresholds are checked.
-func (t *testbed) finish(ctx context.Context, aborted error, print func(valid bool), missed string) (err error) {
+func (t *testbed) finish(
+	ctx context.Context, aborted error, summary string, print func(valid bool), missed string,
+) (err error) {
 	_ = t.disconnect() // the clients may hold all file descriptors; the results are final
 	var failedCheck error
 	if t.report.Cut = abortReason(aborted); aborted == nil {
@@ -170,6 +173,7 @@ func (t *testbed) finish(ctx context.Context, aborted error, print func(valid bo
 	failedCheck = cmp.Or(failedCheck, t.checkRuns())
 	problem := cmp.Or(aborted, failedCheck, t.thresholdError(missed))
 	t.report.Problem = abortReason(errors.Unwrap(problem)) // without the hint
+	t.report.Headline = headline(problem, summary)
 	err = errors.Join(rundir.WriteFile(filepath.Join(t.dir, pageName), t.report.HTML),
 		rundir.WriteFile(filepath.Join(t.dir, jsonName), t.report.JSON),
 		rundir.WriteFile(filepath.Join(t.dir, gobenchName), t.report.GoBench))

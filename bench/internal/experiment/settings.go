@@ -7,6 +7,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench"
@@ -66,6 +67,7 @@ type settings struct {
 
 	// binary is the executable that runs the nodes. command is the line that repeats the run.
 	binary, command string
+	program         string // the first word of command, quoted for a shell
 	parentDir       string // of each run's directory
 	json            bool
 	out, errs       io.Writer
@@ -83,6 +85,7 @@ func Define(name string, flags *pflag.FlagSet) func(ctx context.Context, command
 	c := subcommands[name](t)
 	return func(ctx context.Context, command string, out, errs io.Writer) error {
 		t.out, t.errs, t.line = out, errs, progress.NewLine(errs)
+		t.program = strings.TrimSuffix(command, " bench "+name)
 		err := t.complete(command)
 		if err == nil && c.validate != nil {
 			err = c.validate()

@@ -57,7 +57,10 @@ func (t *testbed) use(ctx context.Context, work func(context.Context, *testbed) 
 	finish := rundir.Track(t.parentDir)
 	defer func() { finish(filepath.Join(t.dir, pageName), err) }()
 	r := &t.report
-	r.Engines = map[string]string{}
+	r.Engines, r.Drivers = map[string]string{}, map[string]string{}
+	for _, s := range t.subjects {
+		r.Drivers[s.Name] = s.Driver.Text
+	}
 	r.Command, r.Began, r.Model, r.Connections, r.Nodes = t.command, time.Now(), t.model, t.connections, t.nodes
 	if i := slices.IndexFunc(t.subjects, (*subject).isExternal); i >= 0 {
 		r.Nodes = len(t.subjects[i].addresses())

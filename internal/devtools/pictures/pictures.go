@@ -28,7 +28,7 @@ var pictures = []picture{
 		name: "benchmark", progress: "comparing with etcd, about 90 s; nothing else should run", run: runBenchmark,
 		width: 900, height: 1200,
 		script: `
-			hide(".bar nav, .bar .file, .facts > :nth-child(3), .command, #figures");
+			hide(".bar nav, .bar .file, .facts > :is(:nth-child(3), :nth-child(n+7)), .command, #figures");
 			(await find(".lead")).style.cssText = "max-width: none; font-size: 14px";
 			document.querySelectorAll("h2").forEach(h => h.style.cssText = "margin: 12px 0 4px; font-size: 16px");
 			return await bottom("#latency") + 14;`,
@@ -121,6 +121,6 @@ func runChaos(ctx context.Context, r *runner) (string, error) {
 
 func runBenchmark(ctx context.Context, r *runner) (string, error) {
 	return r.report(ctx, "reports/bench/last/index.html", 0,
-		"bench", "compare", "Lockstep=lockstep-grpc", "Lockstep-via-etcd-API=lockstep-etcd",
-		"etcd-at-its-leader=etcd-leader", "etcd", "--keys", "20000", "--for", "2s", "--warmup", "500ms")
+		"bench", "compare", "lockstep-grpc", "lockstep-etcd", "etcd-leader", "etcd",
+		"--keys", "20000", "--for", "2s", "--warmup", "500ms")
 }

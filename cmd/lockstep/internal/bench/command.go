@@ -15,6 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/spf13/cobra"
 )
 
@@ -72,7 +73,7 @@ func newMeasurementCommand(c cobra.Command) *cobra.Command {
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
 		defer stop()
-		return run(ctx, os.Args[0]+" bench "+c.Name(), c.OutOrStdout(), c.ErrOrStderr())
+		return run(ctx, quote.Word(os.Args[0])+" bench "+c.Name(), c.OutOrStdout(), c.ErrOrStderr())
 	}
 	return &c
 }
