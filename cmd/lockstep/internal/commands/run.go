@@ -33,11 +33,14 @@ func Run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 		}
 		cli.FlushOutput(root.OutOrStdout(), root.ErrOrStderr())
 	}()
+	line, err := translateKVStoreLine(root, line)
 	cli.SetArgs(root, line)
 	root.SetIn(in)
 	root.SetOut(out)
 	root.SetErr(errs)
-	err := root.Execute()
+	if err == nil {
+		err = root.Execute()
+	}
 	if errors.Is(err, cli.ErrReaderGone) {
 		return cli.ExitBySIGPIPE(root)
 	}

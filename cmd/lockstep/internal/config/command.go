@@ -47,6 +47,9 @@ func newPrintCommand() *cobra.Command {
 			for _, warning := range host.SecurityWarnings(&e.Config) {
 				fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 			}
+			if len(e.Ignored) > 0 {
+				fmt.Fprintln(c.ErrOrStderr(), "warning: these settings of kv-store are ignored:", e.Ignored)
+			}
 			if err = e.Validate(); err == nil && openFiles {
 				err = host.CheckSecurityFiles(&e.Config)
 			}

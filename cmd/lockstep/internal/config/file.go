@@ -2,13 +2,16 @@ package config
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/internal/lib/manual"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"go.yaml.in/yaml/v3"
 )
@@ -20,25 +23,35 @@ const fileBytesMax = 1 << 20
 // loadFile reads a YAML configuration file. It walks the YAML syntax tree itself, because only the
 // tree has the line numbers for error messages.
 func loadFile(settings []Setting, path string) (layer, error) {
+	root, err := readDocument(path)
+	if err != nil {
+		return layer{}, err
+	}
+	f := fileLoader{path: path, settings: settings, layer: newLayer()}
+	return f.layer, f.loadMapping("", root)
+}
+
+// readDocument returns the root of a file's only document.
+func readDocument(path string) (*yaml.Node, error) {
 	text, err := readBounded(path)
 	if err != nil {
-		return layer{}, &Error{Place: path, Reason: errorWithoutPath(err)}
+		return nil, &Error{Place: path, Reason: errorWithoutPath(err)}
 	}
 	var doc yaml.Node
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
-	if err := decoder.Decode(&doc); err != nil {
-		if errors.Is(err, io.EOF) { // the file is empty or has only comments
-			return newLayer(), nil
-		}
-		return layer{}, &Error{
+	err = decoder.Decode(&doc)
+	if errors.Is(err, io.EOF) { // the file is empty or has only comments
+		return &yaml.Node{Kind: yaml.MappingNode}, nil
+	}
+	if err == nil {
+		err = cmp.Or(decoder.Decode(&yaml.Node{}), errors.New("it holds more than one YAML document"))
+	}
+	if !errors.Is(err, io.EOF) {
+		return nil, &Error{
 			Place: path, Reason: strings.TrimPrefix(textfile.ExplainYAML(text, err).Error(), "yaml: "),
 		}
 	}
-	if err := decoder.Decode(&yaml.Node{}); !errors.Is(err, io.EOF) {
-		return layer{}, &Error{Place: path, Reason: "it holds more than one YAML document"}
-	}
-	f := fileLoader{path: path, settings: settings, layer: newLayer()}
-	return f.layer, f.loadMapping("", doc.Content[0])
+	return doc.Content[0], nil
 }
 
 func readBounded(path string) ([]byte, error) {
@@ -117,7 +130,12 @@ func (f *fileLoader) loadKey(key string, name, value *yaml.Node) error {
 	for _, s := range f.settings {
 		names = append(names, s.Key)
 	}
-	return unknownNameError("key", key, f.position(name), names)
+	err := unknownNameError("key", key, f.position(name), names)
+	if _, ok := kvStoreKeys[key]; ok || slices.Contains(kvStoreSections, key) {
+		return fmt.Errorf("%w; if this file is kv-store's, pass it with -cfg_path instead of --config (%smigrating.md)",
+			err, manual.URL)
+	}
+	return err
 }
 
 func (f *fileLoader) isSection(key string) bool {

@@ -8,9 +8,11 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// AddFlags adds --config and a flag for every setting.
+// AddFlags adds --config, --cfg_path and a flag for every setting.
 func AddFlags(flags *pflag.FlagSet) {
 	input.PathVarP(flags, new(string), "config", "c", "", "YAML file of settings (environment: "+FileVariable+")")
+	input.PathVar(flags, new(string), KVStoreFlag, "",
+		"YAML file of shrtyk/kv-store, whose variables then also apply; Lockstep's own settings override both")
 	defaults := defaultTexts()
 	for _, s := range Settings() {
 		// Backquotes are removed from the help text, because pflag would show the text between them

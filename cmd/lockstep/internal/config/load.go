@@ -8,7 +8,8 @@
 //
 // Each setting has three spellings: raft.tick in the file, --raft-tick as a flag, and
 // LOCKSTEP_RAFT_TICK in the environment. flags.go, environment.go and file.go read the layers, with
-// the one parser in setting.go. usage.go has the help text of each setting.
+// the one parser in setting.go. usage.go has the help text of each setting. kvstore.go adds a
+// layer below these for the settings of shrtyk/kv-store.
 package config
 
 import (
@@ -41,7 +42,7 @@ func (l Layer) String() string { return [...]string{"default", "file", "environm
 // Origin is where a value came from.
 type Origin struct {
 	Layer Layer
-	// Place is the file and line, the variable or the flag; empty for a default.
+	// Place is the file and line, the variable or the flag; empty for Lockstep's default.
 	Place string
 }
 
@@ -90,6 +91,9 @@ type Effective struct {
 	// Origins has the origin of each setting, by key. A setting that is missing has its default
 	// value.
 	Origins map[string]Origin
+	// FromKVStore is set with --cfg_path. Ignored then has kv-store's unused keys and variables.
+	FromKVStore bool
+	Ignored     []string
 	// addresses has the unparsed text of the address settings, by key, for checkSchemes.
 	addresses map[string]string
 }
@@ -107,6 +111,9 @@ func Load(flags *pflag.FlagSet, environ []string) (Effective, error) {
 		return Effective{}, err
 	}
 	e, err := merge(layers)
+	if err == nil && flags != nil && flags.Changed(KVStoreFlag) {
+		e, err = loadKVStore(flags.Lookup(KVStoreFlag).Value.String(), environ, layers, e)
+	}
 	if err != nil {
 		return e, err
 	}

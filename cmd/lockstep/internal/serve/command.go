@@ -33,12 +33,16 @@ If the data directory is lost, damaged or outdated, the node exits with code 65.
 ` + "`lockstep member replace N`" + ` and start the node again. With --auto-replace, the node asks for its own
 replacement, and needs that command only if the directory may hold the only copy of a write.`,
 		Example: `  lockstep serve --config lockstep.yaml
-  lockstep serve --node 1 --data-dir ./one`,
+  lockstep serve --node 1 --data-dir ./one
+  lockstep -cfg_path config/config.yml   # with the settings of shrtyk/kv-store`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			_, log := cli.QueueOutput(c)
 			e, err := config.ValidFromCommand(c)
 			if err == nil {
 				e, err = config.WithAbsoluteDataDir(e)
+			}
+			if err == nil {
+				err = e.CheckKVStoreData()
 			}
 			if err != nil {
 				return err
@@ -48,6 +52,7 @@ replacement, and needs that command only if the directory may hold the only copy
 			}
 			return runNode(c.Context(), options{
 				Config: e.Config, Settings: e.StatusPageSettings(), ParentFD: parent, Log: log,
+				FromKVStore: e.FromKVStore, Ignored: e.Ignored,
 			})
 		},
 	}

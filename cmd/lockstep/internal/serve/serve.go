@@ -12,6 +12,7 @@ import (
 	"log/slog"
 	"os"
 	"os/signal"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -41,6 +42,9 @@ type options struct {
 	Config host.Config
 	// Settings is the configuration as the node's status page shows it.
 	Settings []statuspage.Setting
+	// FromKVStore and Ignored are as in config.Effective.
+	FromKVStore bool
+	Ignored     []string
 	// ParentFD is the descriptor of a pipe that reaches EOF when the parent process exits, or
 	// noParent.
 	ParentFD int
@@ -55,6 +59,12 @@ func runNode(ctx context.Context, o options) error {
 	log, level, err := newLogger(o.Config.Log, o.Log)
 	if err != nil {
 		return err
+	}
+	if len(o.Ignored) > 0 {
+		log.Warn("these settings of kv-store are ignored", "keys", o.Ignored)
+	}
+	if o.FromKVStore && strings.HasPrefix(o.Config.HTTPAddress, "localhost:") {
+		log.Warn("unlike kv-store, this node serves only clients on localhost; for others, set HTTP_HOST=0.0.0.0")
 	}
 	TuneTimerSlack()
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
