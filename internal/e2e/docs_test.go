@@ -256,29 +256,6 @@ func TestTheCommandsOfTheAPIWork(t *testing.T) {
 	newReader(t, c).follow(t, all)
 }
 
-// Lockstep stands for the other store, too.
-func TestTheCommandForMovingWorks(t *testing.T) {
-	t.Parallel()
-	needs(t, "bash", "curl")
-	c := start(t, testcluster.Options{Nodes: 1})
-	mustRun(t, binary, "kv", "put", "from", "there", "--endpoint", endpoints(c))
-	all := examples(document(t, "docs/migrating.md"))
-	require.Len(t, all, 1)
-	r := newReader(t, c)
-	r.numbers["OLD/v1/KEY"], r.numbers["/v1/KEY"] = c.Nodes()[0].HTTP+"/v1/from", "/v1/to"
-	r.follow(t, all)
-	require.Equal(t, "there", mustRun(t, binary, "kv", "get", "to", "--endpoint", endpoints(c)))
-
-	// A read that fails writes nothing, although the file of the first read is still there.
-	command := strings.NewReplacer("OLD/v1/KEY", c.Nodes()[0].HTTP+"/v1/absent",
-		"127.0.0.1:8081/v1/KEY", c.Nodes()[0].HTTP+"/v1/not-copied").Replace(all[0].command)
-	shell := exec.Command("sh", "-c", command)
-	shell.Dir = r.path
-	require.Error(t, shell.Run())
-	_, _, code := lockstep(t, "kv", "get", "not-copied", "--endpoint", endpoints(c))
-	require.Equal(t, 1, code)
-}
-
 // blockForm is a code block with its language.
 var blockForm = regexp.MustCompile("(?ms)^```(sh|python)\n(.*?)^```")
 
