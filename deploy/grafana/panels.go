@@ -18,12 +18,14 @@ type query struct{ expr, legend string }
 
 // quantiles returns queries for p50, p99 and p99.9 of a histogram, aggregated over the selected
 // nodes.
-func quantiles(histogram string) []query {
+func quantiles(histogram string) []query { return quantilesBy(histogram, "le", "") }
+
+// quantilesBy is like quantiles, but keeps the given labels. Each legend begins with prefix.
+func quantilesBy(histogram, labels, prefix string) []query {
 	var out []query
 	for _, q := range []struct{ value, name string }{{"0.5", "p50"}, {"0.99", "p99"}, {"0.999", "p99.9"}} {
-		out = append(out, query{
-			fmt.Sprintf("histogram_quantile(%s, sum by (le) (rate(%s_bucket{@}[@])))", q.value, histogram), q.name,
-		})
+		expr := fmt.Sprintf("histogram_quantile(%s, sum by (%s) (rate(%s_bucket{@}[@])))", q.value, labels, histogram)
+		out = append(out, query{expr, prefix + q.name})
 	}
 	return out
 }
@@ -56,6 +58,7 @@ var rows = []row{
 			[]query{{"sum by (transport, code) (rate(lockstep_requests_total{@}[@]))", "{{transport}} {{code}}"}}},
 		{"Failures by reason", "ops", "outcome_unknown is for writes that may have taken effect; all others had none.",
 			[]query{{"sum by (reason) (rate(lockstep_request_failures_total{@}[@]))", "{{reason}}"}}},
+		{"Latency by transport", "s", "", quantilesBy("lockstep_request_duration_seconds", "transport, le", "{{transport}} ")},
 		{"Latency by method, p99", "s", "", []query{{"histogram_quantile(0.99, sum by (transport, method, " +
 			"le) (rate(lockstep_request_duration_seconds_bucket{@}[@])))", "{{transport}} {{method}}"}}},
 		{"In flight", "short", "", []query{{"sum by (transport) (lockstep_requests_in_flight{@})", "{{transport}}"}}},
