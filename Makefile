@@ -19,7 +19,16 @@ COMMIT  := $(shell git rev-parse --short=12 HEAD 2>/dev/null)
 BUILD   := github.com/lockstepdb/lockstep/cmd/lockstep/internal/build
 LDFLAGS := -X $(BUILD).version=$(VERSION) -X $(BUILD).commit=$(COMMIT)
 
-TOOLS     := $(CURDIR)/bin/tools
+# $(call quote,TEXT) is TEXT as one word of the shell.
+quote = '$(subst ','\'',$(1))'
+
+# DIR is taken literally, unless it begins with ~ or $, or refers to a variable of make.
+REFERENCES  := $$( $${
+DIR_EXPANDS := $(filter ~% $$%,$(firstword $(value DIR))) $(foreach r,$(REFERENCES),$(findstring $(r),$(value DIR)))
+DIR_WORD     = $(if $(strip $(DIR_EXPANDS)),$(DIR),$(call quote,$(value DIR)))
+
+BIN_WORD  := $(call quote,$(CURDIR)/bin)
+TOOLS     := $(BIN_WORD)/tools
 PROTOS    := kv/kvpb internal/lib/kvstorepb cluster/internal/lockpb
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
@@ -55,10 +64,10 @@ export GO
 
 # NODES=5 DIR=/var/tmp/five
 up: build ## start three nodes on this machine, with their data in ./data; Ctrl-C stops them
-	@$(LOCKSTEP) up --dir $(DIR) $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
+	@$(LOCKSTEP) up --dir $(DIR_WORD) $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
 
 down: build ## stop the nodes that `make up` started; their data stays
-	@$(LOCKSTEP) down --dir $(DIR)
+	@$(LOCKSTEP) down --dir $(DIR_WORD)
 
 # Standard output stays empty, so that the verdict of a tool comes first. `make -s` prints nothing.
 build: $(if $(SUFFIX),build$(SUFFIX)) ## build bin/lockstep
@@ -147,7 +156,7 @@ sim-etcd: ## run etcd's server from a seed, also with a published bug put back (
 # ARGS="retry-applied-twice"
 chaos-canary: build ## plant known bugs, and verify that chaos finds each one (minutes)
 	@$(GO) test -c -o bin/chaos-canary ./chaos/canary
-	@TEST_BINARY="$(CURDIR)/bin/lockstep" bin/chaos-canary -test.v -test.run Planted -all $(ARGS)
+	@TEST_BINARY=$(BIN_WORD)/lockstep bin/chaos-canary -test.v -test.run Planted -all $(ARGS)
 
 # ARGS="-list kv" lists the statements that did not run.
 sim-cover: ## measure how much of the node's code the simulator runs
@@ -207,7 +216,7 @@ bench-validate: build ## verify the load generator against k6, after `make k6` (
 
 k6: ## build the load generator k6 into bin/k6
 	@mkdir -p bin
-	GOBIN=$(CURDIR)/bin $(GO) install go.k6.io/k6@$(K6)
+	GOBIN=$(BIN_WORD) $(GO) install go.k6.io/k6@$(K6)
 
 ##@ etcd and Kubernetes
 

@@ -43,7 +43,7 @@ func (c Contradiction) Error() string { return "this node has stopped, because "
 // String returns what the contradiction proves, from the view of the node that reports it, and what
 // an operator should do. The first sentence is the evidence, and the others are advice.
 func (c Contradiction) String() string {
-	const procedure = "see " + manual.URL + "recovery.md#a-contradiction"
+	const procedure = "see " + manual.Dir + "recovery.md#a-contradiction"
 	peer := NodeNumber(c.Peer)
 	switch c.Kind {
 	case DivergedLogs:

@@ -34,7 +34,7 @@ func (e *LostEntriesError) Error() string {
 	}
 	return fmt.Sprintf("cluster: node %d %s: its disk lost data that was synced, or the directory is an earlier "+
 		"copy. Keep every data directory. If the other nodes have a leader and report no diverged logs, "+
-		"%s; see "+manual.URL+"recovery.md#a-contradiction",
+		"%s; see "+manual.Dir+"recovery.md#a-contradiction",
 		NodeNumber(e.Node), proof, engine.Linked().LostNodeAdvice(NodeNumber(e.Node)))
 }
 

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"time"
 
@@ -73,7 +74,9 @@ func Decode(text []byte) (*Plan, error) {
 	d := yaml.NewDecoder(bytes.NewReader(text))
 	d.KnownFields(!slices.Contains(plan.Profiles, head.Profile))
 	p := &Plan{Version: plan.Version, Nodes: 3}
-	if err := d.Decode(p); err != nil {
+	if err := d.Decode(p); errors.Is(err, io.EOF) {
+		return nil, errors.New("plan: the file is empty; `lockstep chaos plan` prints one to start from")
+	} else if err != nil {
 		return nil, fmt.Errorf("plan: %w", err)
 	}
 	if p.Safety == 0 && len(p.Faults) > 0 { // a short plan, as in the simulator
@@ -99,7 +102,7 @@ func (p *Plan) Validate() error {
 	}
 	for i := range p.Faults {
 		if err := p.Faults[i].validate(p); err != nil {
-			return fmt.Errorf("plan: fault %d: %w", i, err)
+			return fmt.Errorf("plan: fault %d of %d, %s at %v: %w", i+1, len(p.Faults), p.Faults[i].Do, p.Faults[i].At, err)
 		}
 	}
 	return nil

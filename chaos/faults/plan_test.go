@@ -89,12 +89,14 @@ func TestPlansOfTheSimulator(t *testing.T) {
 func TestPlansThatAreWrongSaySo(t *testing.T) {
 	const head = "version: 1\nseed: 1\nprofile: chaos\nnodes: 3\nsafety: 10s\n"
 	for text, want := range map[string]string{
-		head + "noodles: 3\n":                                       "noodles",
-		"version: 2\nnodes: 3\nsafety: 1s\n":                        "version 2",
-		"version: 1\nnodes: 9\nsafety: 1s\n":                        "nodes",
-		"version: 1\nnodes: 3\n":                                    "safety",
+		"":                                   "the file is empty",
+		"# a comment\n":                      "the file is empty",
+		head + "noodles: 3\n":                "noodles",
+		"version: 2\nnodes: 3\nsafety: 1s\n": "version 2",
+		"version: 1\nnodes: 9\nsafety: 1s\n": "nodes",
+		"version: 1\nnodes: 3\n":             "safety",
 		head + "faults:\n- {at: 1s, do: gremlin}\n":                 "unknown fault",
-		head + "faults:\n- {at: 1s, do: storm}\n":                   "a period",
+		head + "faults:\n- {at: 1s, do: storm}\n":                   "fault 1 of 1, storm at 1s: needs a period",
 		head + "faults:\n- {at: 1s, do: clock-back}\n":              "needs by",
 		head + "faults:\n- {at: 1s, do: slow}\n":                    "a latency",
 		head + "faults:\n- {at: 1s, do: bandwidth}\n":               "bytes_per_second",

@@ -70,7 +70,7 @@ func (h *Host) reportLostMajority(ctx context.Context) {
 		if _, ok := limiter.Admit(time.Now(), ""); ok {
 			h.log.Error("too many voters have lost their state, so the cluster has stopped. Keep this node's "+
 				"directory. Start them with their own directories, or save this node's data with "+
-				"`lockstep backup FILE --stale` and see "+manual.URL+"recovery.md#a-lost-majority", "nodes", lost)
+				"`lockstep backup FILE --stale` and see "+manual.Dir+"recovery.md#a-lost-majority", "nodes", lost)
 		}
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
@@ -150,15 +151,15 @@ func (e *damageError) Error() string {
 	if storage.IsLostEntries(e.cause) {
 		return fmt.Sprintf("%v. The node has recorded that this directory is outdated. Keep every data directory. If "+
 			"the other nodes have a leader and report no diverged logs, %s; see "+
-			manual.URL+"recovery.md#a-contradiction; `lockstep backup FILE --data-dir %s` saves what is here",
-			e.cause, advice, e.dir)
+			manual.Dir+"recovery.md#a-contradiction; `lockstep backup FILE --data-dir %s` saves what is here",
+			e.cause, advice, quote.Word(e.dir))
 	}
 	if engine.Linked().Has(engine.MemberChanges) {
 		advice = "replace this node: " + advice
 	}
 	return fmt.Sprintf("%v. Nothing was changed. Acknowledged writes may be missing here, so %s. "+
 		"If the cluster has no other node, restore a backup; "+
-		"`lockstep backup FILE --data-dir %s` makes one from what is intact here", e.cause, advice, e.dir)
+		"`lockstep backup FILE --data-dir %s` makes one from what is intact here", e.cause, advice, quote.Word(e.dir))
 }
 
 func (e *damageError) Unwrap() error { return e.cause }

@@ -16,8 +16,7 @@ type panel struct {
 
 type query struct{ expr, legend string }
 
-// quantiles returns queries for p50, p99 and p99.9 of a histogram, aggregated over the selected
-// nodes.
+// quantiles returns queries for p50, p99 and p99.9 of a histogram, over all selected nodes.
 func quantiles(histogram string) []query { return quantilesBy(histogram, "le", "") }
 
 // quantilesBy is like quantiles, but keeps the given labels. Each legend begins with prefix.

@@ -99,7 +99,7 @@ func TestStatus(t *testing.T) {
 		out, _, code = lockstep(t, "status", "--endpoint", endpoints(c))
 		return code == 1
 	})
-	require.Contains(t, out, "no answer")
+	require.Regexp(t, `(?m)^2 +\S+ +no answer.*\n3 +\S+ +no answer`, out)
 	_, errs, code = lockstep(t, "kv", "put", "a", "b", "--endpoint", c.Nodes()[0].GRPC, "--timeout", "1s")
 	require.Contains(t, []int{2, 69}, code, errs)
 }

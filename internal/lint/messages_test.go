@@ -12,7 +12,7 @@ import (
 // needsCheckout matches a relative path of the manual, and a target of the Makefile.
 var needsCheckout = regexp.MustCompile("(^|[^/])docs/[a-z/-]+\\.md|`make [a-z]")
 
-// The binary is installed without the repository. A message links to the manual with manual.URL,
+// The binary is installed without the repository. A message links to the manual with manual.Dir,
 // and says that a target of the Makefile needs a clone.
 func TestNoMessageOfTheBinaryAssumesACheckout(t *testing.T) {
 	inRoot(t)

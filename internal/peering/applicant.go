@@ -261,7 +261,7 @@ func (a *Applicant) Waiting() string {
 			members, switched = append(members, name), switched || r.versions.Oldest >= cluster.ReplacementVersion
 		}
 	}
-	const rescue = "if a majority has lost its state, see " + manual.URL + "recovery.md#a-lost-majority"
+	const rescue = "if a majority has lost its state, see " + manual.Dir + "recovery.md#a-lost-majority"
 	command := fmt.Sprintf("run `lockstep member replace %d`", a.number())
 	requested := a.isReported(TargetLost)
 	switch {
@@ -270,7 +270,7 @@ func (a *Applicant) Waiting() string {
 			"same file, and this one continues by itself; to return to the old cluster instead, " + command
 	case a.outdated && !requested:
 		return "this directory or another one may hold the only copy of a write, so keep all of them, and see " +
-			manual.URL + "recovery.md#a-contradiction"
+			manual.Dir + "recovery.md#a-contradiction"
 	case len(older) > 0:
 		return fmt.Sprintf("the release of %s can't replace a node under its number: upgrade, and then %s; "+
 			"or run `lockstep member remove %d`, and add a node with a new id",

@@ -152,7 +152,7 @@ func (s *scanner) scanMember() error {
 	}
 	n, known := fieldsByName.find(name)
 	if !known {
-		return recordErrorf("unknown field %s; %sformat/history.md lists the fields", Text(string(name)), manual.URL)
+		return recordErrorf("unknown field %s; %sformat/history.md lists the fields", Text(string(name)), manual.Dir)
 	}
 	if s.present.has(n.field) {
 		return recordErrorf("the field %s is there twice", name)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/spf13/pflag"
 )
@@ -177,5 +178,5 @@ func (o *options) replayCommand(j job, more ...string) string {
 	if j.bug != "" {
 		args = append(args, "--bugs", j.bug)
 	}
-	return selectedEngine().make + ` ARGS="` + strings.Join(args, " ") + `"`
+	return selectedEngine().make + " " + quote.MakeArgs(args...)
 }

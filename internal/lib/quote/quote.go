@@ -24,3 +24,13 @@ func Words(words ...string) string {
 	}
 	return strings.Join(quoted, " ")
 }
+
+// MakeArgs returns the argument ARGS=... with which make passes words on to a program. The user's
+// shell, make and the shell of the recipe each expand it once.
+func MakeArgs(words ...string) string {
+	line := Words(words...)
+	if !strings.Contains(line, "'") {
+		return `ARGS="` + line + `"`
+	}
+	return "ARGS=" + Word(strings.ReplaceAll(line, "$", "$$"))
+}

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/sim/bugs"
 )
 
@@ -87,7 +88,7 @@ func readBaseline(name string) (bugs.Baseline, error) {
 // writeReadme writes the page with the method and the figures.
 func writeReadme(o *options, rows []bugs.Row) error {
 	var b bytes.Buffer
-	command := fmt.Sprintf("make sim-bugs ARGS=%q", strings.Join(os.Args[1:], " "))
+	command := "make sim-bugs " + quote.MakeArgs(os.Args[1:]...)
 	if err := bugs.WriteReport(&b, rows, command, describeMachine(), o.baseline); err != nil {
 		return err
 	}

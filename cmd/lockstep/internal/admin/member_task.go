@@ -289,6 +289,7 @@ func (t *memberTask) show(state, text, advice string) {
 
 // note prints a line on stderr that the progress line does not overwrite.
 func (t *memberTask) note(state, text string) {
+	text = cli.AdaptHints(t.command, text)
 	if cli.WantsJSON(t.command) {
 		t.printEvent(state, text)
 		return

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -277,9 +278,13 @@ func (s clusterStatus) writeTable(w io.Writer) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t,
 		"NODE\tENDPOINT\tROLE\tREADY\tTERM\tLEADER\tCOMMIT\tAPPLIED\tLAG\tREVISION\tKEYS\tVERSION\tHISTORY\tENGINE")
+	ids := map[string]string{} // by address, from the nodes that responded, which come first
 	for _, n := range s.Nodes {
+		for _, m := range n.members {
+			ids[m.GetGrpcAddress()] = fmt.Sprint(m.GetNode())
+		}
 		if n.Error != "" {
-			fmt.Fprintf(t, "?\t%s\t%s\n", n.Endpoint, n.Error)
+			fmt.Fprintf(t, "%s\t%s\t%s\n", cmp.Or(ids[n.Endpoint], "?"), n.Endpoint, n.Error)
 			continue
 		}
 		history := "?"
@@ -363,7 +368,9 @@ of a wrong data directory.`,
 				return err
 			}
 			if !cli.WantsJSON(c) {
-				s.writeWarnings(c.ErrOrStderr())
+				var warnings strings.Builder
+				s.writeWarnings(&warnings)
+				fmt.Fprint(c.ErrOrStderr(), cli.AdaptHints(c, warnings.String()))
 			}
 			return verdict
 		},

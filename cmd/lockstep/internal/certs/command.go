@@ -147,7 +147,7 @@ func formatNextSteps(o Options, made []string) string {
 			flags += " --ca " + ca + " --ca-key " + quote.Word(o.CAKey)
 		}
 		fmt.Fprintf(&b, "\nMake a client's certificate with\n  %s certs %s --client %s\n",
-			cli.ProgramName(), flags, client)
+			cli.ProgramName(), flags, quote.Word(client))
 	}
 	fmt.Fprintf(&b, "\nConnect to the nodes with\n  %s status --tls-ca %s %s\n",
 		cli.ProgramName(), ca, keyPairFlags(o.Dir, client))

@@ -166,7 +166,7 @@ func faultGroupNames() string {
 func completeSettings(c *cobra.Command, s *settings) error {
 	changed := c.Flags().Changed
 	s.In, s.Out, s.Errs = c.InOrStdin(), c.OutOrStdout(), c.ErrOrStderr()
-	s.Command, s.JSON = os.Args[0]+" chaos", cli.WantsJSON(c)
+	s.Command, s.JSON = cli.ProgramName()+" chaos", cli.WantsJSON(c)
 	binary, err := os.Executable()
 	if err != nil {
 		return err

@@ -80,7 +80,7 @@ func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
 	}
 	d, err := program.New(path, s.Start)
 	if err != nil {
-		return nil, exit.Wrap(exit.Usage, "see "+manual.URL+"chaos-other-stores.md", err)
+		return nil, exit.Wrap(exit.Usage, "see "+manual.Dir+"chaos-other-stores.md", err)
 	}
 	if s.Driver == driverEtcdAPI {
 		return native.Etcd{Native: nodes, Clients: d}, nil

@@ -19,6 +19,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -207,7 +208,7 @@ func (s *settings) replayCommand(dir string) string {
 	if s.DiskSize > 0 {
 		text += fmt.Sprintf(" --disk-size %v", s.DiskSize)
 	}
-	return fmt.Sprintf("%s --plan %s", text, filepath.Join(dir, "plan.yaml"))
+	return fmt.Sprintf("%s --plan %s", text, quote.Word(filepath.Join(dir, "plan.yaml")))
 }
 
 // reportResult writes the reports, prints the result, and returns the command's error.

@@ -9,7 +9,9 @@ import (
 
 	chaosreport "github.com/lockstepdb/lockstep/chaos/report"
 	"github.com/lockstepdb/lockstep/chaos/run"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/linearizability/report"
 )
 
@@ -24,7 +26,7 @@ func (s *settings) writeReports(r *run.Result, dir string) error {
 	}
 	history := filepath.Join(dir, run.HistoryName)
 	checked := report.Checked{
-		History: r.History, Result: r.Check, Command: "lockstep check " + history,
+		History: r.History, Result: r.Check, Command: cli.ProgramName() + " check " + quote.Word(history),
 		Nanoseconds: r.CheckTook.Nanoseconds(),
 	}
 	return errors.Join(

@@ -28,7 +28,7 @@ FILE is a history in Lockstep's format, or one from Jepsen (history.edn, history
 Maelstrom, porcupine's tests or etcd's robustness tests. The format is detected. FILE may also be a
 directory that contains a history. Without FILE, or with "-", the command reads standard input.
 To record a history of your own store, see
-` + manual.URL + `walkthroughs/check-your-store.md
+` + manual.Dir + `walkthroughs/check-your-store.md
 
 The column TIER names the method that decided a key. They are tried in this order:
   witness    verifies the order that the store's revisions suggest
@@ -86,7 +86,7 @@ func completeSettings(c *cobra.Command, s *settings, args []string) error {
 	s.Files, s.JSON = args, cli.WantsJSON(c)
 	s.In, s.Out, s.Errs = c.InOrStdin(), c.OutOrStdout(), c.ErrOrStderr()
 	s.InitialGiven = c.Flags().Changed("initial")
-	s.Command = "lockstep check"
+	s.Command = cli.ProgramName() + " check"
 	if s.Format != "auto" && !slices.Contains(readers.Formats, s.Format) {
 		return cli.Usagef(c, "unknown format %q: use auto, %s", s.Format, strings.Join(readers.Formats, ", "))
 	}

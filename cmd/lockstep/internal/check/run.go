@@ -152,7 +152,7 @@ func exitError(all []fileResult) error {
 		return exit.New(exit.Undecided, "", "interrupted: %s undecided",
 			formatSubject(count[verdict.Undecided], len(all)))
 	case count[verdict.Undecided] > 0:
-		return exit.New(exit.Undecided, "see the reason above, and "+manual.URL+"linearizability.md#if-it-says-undecided",
+		return exit.New(exit.Undecided, "see the reason above, and "+manual.Dir+"linearizability.md#if-it-says-undecided",
 			"%s undecided", formatSubject(count[verdict.Undecided], len(all)))
 	}
 	return nil
@@ -187,8 +187,8 @@ func (s *settings) replayCommand(name string) string {
 	}
 	add("budget", s.Budget.String())
 	add("tiers", s.Tiers.String())
-	if name == "-" {
-		return line + " -"
+	if name != "-" && strings.HasPrefix(name, "-") {
+		line += " --"
 	}
 	return fmt.Sprintf("%s %s", line, quote.Word(name))
 }

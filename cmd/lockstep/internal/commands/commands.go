@@ -35,7 +35,7 @@ Start three nodes on this machine with ` + "`lockstep up`" + ` and follow the ex
 
 Write -- before arguments that begin with a dash, and --flag=false to switch a flag off. Most
 arguments and flags refuse an empty value. The manual lists the exceptions:
-` + manual.URL + "cli.md#how-input-is-read",
+` + manual.Dir + "cli.md#how-input-is-read\n\n" + manual.Location,
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		Args:          cli.NoUnknownCommand,

@@ -38,8 +38,9 @@ func Run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 	root.SetIn(in)
 	root.SetOut(out)
 	root.SetErr(errs)
+	c := root
 	if err == nil {
-		err = root.Execute()
+		c, err = root.ExecuteC()
 	}
 	if errors.Is(err, cli.ErrReaderGone) {
 		return cli.ExitBySIGPIPE(root)
@@ -47,7 +48,7 @@ func Run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 	// An error without text only carries an exit code. `lockstep lock` returns such an error to
 	// pass on the exit code of its child process.
 	if err != nil && err.Error() != "" {
-		fmt.Fprintf(root.ErrOrStderr(), "lockstep: %s\n", exit.OneLine(cli.TrimErrorPrefix(err).Error()))
+		fmt.Fprintf(root.ErrOrStderr(), "lockstep: %s\n", exit.OneLine(cli.AdaptHints(c, cli.TrimErrorPrefix(err).Error())))
 	}
 	return int(exit.CodeOf(err))
 }

@@ -40,7 +40,7 @@ The lock is lost if no node responds for the TTL, or if its key is deleted. Then
 all its descendants get SIGTERM, and SIGKILL after the grace time. Another client may have the
 lock by then. A command that must not overlap with the next one sends ` + config.FenceVariable + `
 with each request, and what it protects refuses lower revisions than it has seen. See
-` + manual.URL + `locks.md
+` + manual.Dir + `locks.md
 
 A second process, lock-keeper, holds the lock. If it is killed or stopped, the lock expires while
 the command's processes may still run. On macOS it can miss a descendant whose parent exits quickly,

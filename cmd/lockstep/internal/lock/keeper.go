@@ -45,11 +45,10 @@ func Args() []string {
 	_ = os.WriteFile("/proc/self/comm", []byte(KeeperName), 0) // this file exists only on Linux
 	syscall.CloseOnExec(fd)
 	fromWrapper = gob.NewDecoder(os.NewFile(uintptr(fd), "wrapper"))
-	var args []string
-	if fromWrapper.Decode(&args) != nil {
+	if fromWrapper.Decode(&os.Args) != nil { // with the program's name, which hints repeat
 		os.Exit(int(exit.Failure)) // the parent was killed before anything started
 	}
-	return args
+	return os.Args[1:]
 }
 
 // runWrapper is the main function of the wrapper: the `lockstep lock` process that the user
@@ -78,7 +77,7 @@ func runWrapper() error {
 	interrupted := make(chan bool)
 	go func() {
 		toKeeper, sawInterrupt := gob.NewEncoder(pipe), false
-		_ = toKeeper.Encode(os.Args[1:]) // writes fail only when the child has exited
+		_ = toKeeper.Encode(os.Args) // writes fail only when the child has exited
 		for s := range received {
 			sawInterrupt = sawInterrupt || s == syscall.SIGINT
 			_ = toKeeper.Encode(s.(syscall.Signal))

@@ -60,7 +60,7 @@ func writePages(c *cobra.Command, dir, version, date string) error {
 	if c.HasParent() {
 		fmt.Fprintf(&b, ".BR %s (1),\n", escape(pageName(c.Parent())))
 	}
-	b.WriteString(manual.URL + "\n")
+	b.WriteString(manual.Location + "\n")
 	return os.WriteFile(filepath.Join(dir, pageName(c)+".1"), []byte(b.String()), 0o644)
 }
 

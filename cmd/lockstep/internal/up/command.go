@@ -91,7 +91,7 @@ func runUp(ctx context.Context, c *cobra.Command, o options) error {
 			return err
 		}
 	}
-	o.Binary, o.Command, o.JSON, o.Out = binary, os.Args[0], cli.WantsJSON(c), c.OutOrStdout()
+	o.Binary, o.Command, o.JSON, o.Out = binary, cli.ProgramName(), cli.WantsJSON(c), c.OutOrStdout()
 	o.Err = c.ErrOrStderr()
 	return runCluster(ctx, o)
 }

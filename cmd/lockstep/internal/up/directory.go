@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"golang.org/x/sys/unix"
 )
@@ -165,7 +166,7 @@ func inspectDirectory(dir string, w overrides) (directory, error) {
 }
 
 func inUseError(dir string, pid int) error {
-	return exit.New(exit.Unavailable, "stop it with `lockstep down --dir "+dir+"`",
+	return exit.New(exit.Unavailable, "stop it with `lockstep down --dir "+quote.Word(dir)+"`",
 		"another `lockstep up` (pid %d) uses %s", pid, dir)
 }
 

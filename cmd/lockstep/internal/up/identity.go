@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
@@ -81,11 +80,13 @@ func (p clusterPlan) checkMajority(intact []plannedNode, command string, running
 			"no node of cluster %s has its data, and `up` does not continue it empty", p.Cluster)
 	}
 	n := intact[0]
-	rescue := fmt.Sprintf("`%s backup rescue.lockstep --stale --endpoint %s`", command, n.GRPC)
-	if !running && engine.Linked().CheckSize(1) != nil {
+	rescue := fmt.Sprintf("`%s backup rescue.lockstep --stale --endpoint %s", command, n.GRPC)
+	if running {
+		rescue += p.caFlag("--tls-ca") + "`"
+	} else if engine.Linked().CheckSize(1) != nil {
 		rescue = fmt.Sprintf("`%s backup rescue.lockstep --data-dir %s`", command, quote.Word(n.Dir))
-	} else if !running {
-		rescue = fmt.Sprintf("`%s %s` and %s", command, strings.Join(p.rescueArgs(n), " "), rescue)
+	} else {
+		rescue = fmt.Sprintf("`%s %s` and %s`", command, quote.Words(p.rescueArgs(n)...), rescue)
 	}
 	return exit.New(exit.BadData,
 		fmt.Sprintf("put the lost directories back, save what node %d has with %s, or %s", n.ID, rescue, afresh),
@@ -95,6 +96,6 @@ func (p clusterPlan) checkMajority(intact []plannedNode, command string, running
 
 // rescueArgs returns the shortest command line that runs a node alone, for a backup.
 func (p clusterPlan) rescueArgs(n plannedNode) []string {
-	return []string{"serve", "--cluster", p.Cluster, "--node", fmt.Sprint(n.ID), "--data-dir", quote.Word(n.Dir),
+	return []string{"serve", "--cluster", p.Cluster, "--node", fmt.Sprint(n.ID), "--data-dir", n.Dir,
 		"--grpc-address", n.GRPC, "--http-address", n.HTTP, "--peer-address", n.Peer, "--admin-address", n.Admin}
 }

@@ -75,7 +75,7 @@ func (s *supervisor) noteLostData(n plannedNode) error {
 		reason = e.LostNodeAdvice(n.ID)
 	} else if !isAutoReplaceOn() || s.options.NoRestart {
 		reason = fmt.Sprintf("run `%s member replace %d --no-wait%s`, and restart `up`",
-			s.options.Command, n.ID, endpointFlag(s.plan))
+			s.options.Command, n.ID, endpointFlag(s.plan)+s.plan.caFlag("--tls-ca"))
 	}
 	if marked, _ := storage.IsMarkedLost(vfs.OS(), n.Dir); !marked {
 		if err := storage.MarkLost(vfs.OS(), n.Dir); err != nil {

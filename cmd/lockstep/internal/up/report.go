@@ -165,6 +165,7 @@ func (r *textReporter) printReady(p clusterPlan, leader uint64) {
 	}
 	t.Flush()
 	b.WriteString(formatLinks(p.runningNodes(), dir))
+	fmt.Fprintf(&b, "Other ports   peer from %s, admin from %s\n", p.Nodes[0].Peer, p.Nodes[0].Admin)
 	fmt.Fprintf(&b, "Engine        %s\n", engine.Linked())
 	b.WriteString(r.formatExamples(p, leader))
 	fmt.Fprint(r.out, b.String())
@@ -208,11 +209,7 @@ func (r *textReporter) formatExamples(all clusterPlan, leader uint64) string {
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nTry in another terminal:\n")
-	curl, ca := "", ""
-	if p.TLS {
-		file := quote.Word(certs.CAFile(p.tlsDir()))
-		curl, ca = " --cacert "+file, " --tls-ca "+file
-	}
+	curl, ca := p.caFlag("--cacert"), p.caFlag("--tls-ca")
 	fmt.Fprintf(&b, "  curl%s -X PUT --data-binary 'hello' %s://%s/v1/greeting\n", curl, p.scheme(), last.HTTP)
 	fmt.Fprintf(&b, "  curl%s -i %s://%s/v1/greeting\n", curl, p.scheme(), reader.HTTP)
 	fmt.Fprintf(&b, "  %s kv get greeting%s%s\n", r.command, endpointFlag(p), ca)
@@ -233,6 +230,14 @@ func (r *textReporter) formatExamples(all clusterPlan, leader uint64) string {
 	}
 	fmt.Fprintf(&b, "\nCtrl-C stops all nodes.\nUnless you delete the entire directory, the next start finds the data again.\n\n")
 	return b.String()
+}
+
+// caFlag returns the flag with the cluster's certificate authority as its value, or "" without TLS.
+func (p clusterPlan) caFlag(flag string) string {
+	if !p.TLS {
+		return ""
+	}
+	return " " + quote.Words(flag, certs.CAFile(p.tlsDir()))
 }
 
 // endpointFlag returns the --endpoint flag for the example commands that `lockstep up` prints, or

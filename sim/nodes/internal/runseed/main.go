@@ -30,6 +30,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/linearizability/report"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
@@ -181,7 +182,8 @@ func withCheckName(failure string) string {
 
 // writeReports writes chaos's page, and that of the checker, to which it links.
 func writeReports(r *run.Result) error {
-	checked := report.Checked{History: r.History, Result: r.Check, Command: "lockstep check " + run.HistoryName}
+	command := "make run " + quote.MakeArgs("check", *dir+"/"+run.HistoryName)
+	checked := report.Checked{History: r.History, Result: r.Check, Command: command}
 	return errors.Join(
 		rundir.WriteFile("report.html", func(w io.Writer) error { return report.HTML(w, checked) }),
 		rundir.WriteFile(outcome.ReportFile, func(w io.Writer) error { return chaosreport.HTML(w, r) }))
