@@ -3,7 +3,8 @@
 // Start with Shrink. It removes faults, operations, clients and nodes by delta debugging (Zeller
 // and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 2002), simplifies
 // what remains, and repeats until nothing changes. No single fault, operation, client or node can
-// then be removed.
+// then be removed. It also tries one fault at the leader instead of all, so the result can have a
+// fault that the original plan lacks.
 //
 // Candidates run in parallel, but the first failing one in order is accepted, so the result does
 // not depend on the number of processes. Only a time limit can change it.
@@ -115,6 +116,7 @@ var steps = []struct {
 	{"what comes after the failure", false, (*shrinker).truncateAfterFailure},
 	{"parts of the plan", false, (*shrinker).removeParts},
 	{"faults", true, (*shrinker).removeFaults},
+	{"one fault instead of all", true, (*shrinker).replaceFaults},
 	{"faults that hardly last", true, (*shrinker).removeBriefFaults},
 	{"operations", true, (*shrinker).removeOperations},
 	{"clients", true, (*shrinker).removeClients},

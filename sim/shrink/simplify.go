@@ -84,20 +84,23 @@ func (s *shrinker) removeParts() {
 // resetOptions tries to remove the plan's optional fields and to set its other options to benign
 // values (optionResets), first all at once and then one by one, as far as the plan still fails.
 func (s *shrinker) resetOptions() {
-	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) {
-		for _, f := range slices.Backward(optionsOf(p)) { // parts before what holds them
-			if f.optional {
-				f.edit(p, reflect.Value.SetZero)
-			}
-		}
-		for _, set := range optionResets {
-			set(p)
-		}
-	}))
+	s.tryPlans(modifiedCopy(s.best, resetAllOptions))
 	s.simplifyOptions(field[plan.Plan].removals)
 	s.simplify(func(*plan.Plan) int { return len(optionResets) }, func(p *plan.Plan, i int) []*plan.Plan {
 		return []*plan.Plan{modifiedCopy(p, optionResets[i])}
 	})
+}
+
+// resetAllOptions removes the optional fields of p, and applies optionResets.
+func resetAllOptions(p *plan.Plan) {
+	for _, f := range slices.Backward(optionsOf(p)) { // parts before what holds them
+		if f.optional {
+			f.edit(p, reflect.Value.SetZero)
+		}
+	}
+	for _, set := range optionResets {
+		set(p)
+	}
 }
 
 // notCounts lists the parts and fields of a plan whose numbers are limits, versions or references.
