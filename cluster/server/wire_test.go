@@ -2,7 +2,7 @@ package server
 
 // These are parts of the protocols, written here as clients know them.
 const (
-	problemTypePrefix    = "/docs/#"
+	problemTypePrefix    = "https://github.com/lockstepdb/lockstep/blob/main/docs/api.md#"
 	headerRevision       = "Lockstep-Revision"
 	headerCreateRevision = "Lockstep-Create-Revision"
 	headerVersion        = "Lockstep-Version"

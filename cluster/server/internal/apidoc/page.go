@@ -17,8 +17,6 @@ var (
 	pageHTML string
 	//go:embed docs.css
 	pageCSS string
-	//go:embed errors.yaml
-	errorsYAML []byte
 
 	docs = page.New(page.Source{HTML: pageHTML, Style: page.Document + pageCSS})
 )
@@ -32,7 +30,6 @@ type (
 		Title, Summary, Version, Description string
 		Sections                             []sectionView
 		Schemas                              []schemaView
-		Errors                               []map[string]any // the entries of errors.yaml
 	}
 	sectionView struct {
 		Name, Description string
@@ -136,9 +133,6 @@ func renderPage(root *yaml.Node) ([]byte, error) {
 	d.get("components", "schemas").each(func(name string, schema yamlNode) {
 		view.Schemas = append(view.Schemas, viewSchema(name, schema))
 	})
-	if err := yaml.Unmarshal(errorsYAML, &view.Errors); err != nil {
-		return nil, fmt.Errorf("errors.yaml: %w", err)
-	}
 	var b bytes.Buffer
 	if err := docs.Write(&b, view); err != nil {
 		return nil, fmt.Errorf("page: %w", err)

@@ -8,14 +8,15 @@ import (
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/lib/manual"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
 //go:generate go test -run TestAPIPage -update
 
-// problemTypePrefix begins the URI of every problem type. It leads to the node's own page, and is
-// relative so that a type is the same on all nodes. The URIs are part of the API.
-const problemTypePrefix = "/docs/#"
+// problemTypePrefix begins the URI of every problem type. The URIs are part of the API and never
+// change.
+const problemTypePrefix = manual.URL + "api.md#"
 
 // These problems exist only on HTTP. The failures of operations are in package service. The
 // comment of each problem is its explanation in docs/api.md.

@@ -19,11 +19,10 @@ var allProblems = slices.Concat(service.Failures[1:], []*service.Failure{
 	problemInternal,
 })
 
-// The URI of every problem type leads to an entry of the node's page. Its entry in docs/api.md
-// states the problem's status and effect, and explains it.
+// The URI of every problem type leads directly to an entry of docs/api.md, which states the
+// problem's status and effect, and explains it.
 func TestProblemTypesAreDocumented(t *testing.T) {
-	served, err := parseDescription()
-	require.NoError(t, err)
+	require.True(t, strings.HasSuffix(problemTypePrefix, "/docs/api.md#"))
 	page, err := os.ReadFile(apiPagePath)
 	require.NoError(t, err)
 	headings := map[string]int{}
@@ -32,7 +31,6 @@ func TestProblemTypesAreDocumented(t *testing.T) {
 	}
 	for _, p := range allProblems {
 		require.Equal(t, 1, headings[p.Slug], "headings with the anchor #%s", p.Slug)
-		require.Equal(t, 1, strings.Count(string(served.HTML), ` id="`+p.Slug+`"`), p.Slug)
 		effect := "No effect"
 		if p.Effect == service.EffectUnknown {
 			effect = "The outcome is unknown"
