@@ -11,7 +11,7 @@ import (
 type Kind string
 
 // The kinds of faults. Each comment lists in brackets the fields of Fault that the kind uses in
-// addition to At and For.
+// addition to At and For. docs/simulator-faults.md is generated from the comments in this file.
 const (
 	// Faults of the network.
 
@@ -40,6 +40,9 @@ const (
 	Garble Kind = "garble"
 	// Slow [Node, Latency] delays everything to and from Node.
 	Slow Kind = "slow"
+	// Retransmit [Node, PPM, Latency] delays a share of the messages between Node and its peers by
+	// Latency. On ordered links that is how packet loss appears above TCP.
+	Retransmit Kind = "retransmit"
 	// Narrow [Node, Rate] limits what Node sends to its peers, and separately what it receives from
 	// them. Messages, snapshots and forwarded requests wait in one queue.
 	Narrow Kind = "narrow"
@@ -84,7 +87,7 @@ const (
 	Late Kind = "late"
 	// Suspend [Node] puts the machine to sleep. The process and the ordinary monotonic clock stop,
 	// while the wall clock and the clock that counts suspended time continue. Messages sent to the
-	// machine meanwhile arrive after it wakes up.
+	// machine meanwhile arrive up to half a second after it wakes up.
 	Suspend Kind = "suspend"
 	// Freeze [Node] is like Suspend for a virtual machine: no monotonic clock counts the time, and
 	// only the wall clock is correct again afterwards.
@@ -102,6 +105,9 @@ const (
 	// DiskSlow [Node, Latency, Rate] delays each fsync of the log and each chunk of a snapshot by
 	// Latency, and limits their common throughput to Rate. One of the two is enough.
 	DiskSlow Kind = "disk-slow"
+	// DiskPause [Node, Period, Latency] holds up syncs and snapshots for the first Latency of each
+	// Period.
+	DiskPause Kind = "disk-pause"
 	// DiskHang [Node, Stays] blocks all disk operations; they complete when the fault ends.
 	DiskHang Kind = "disk-hang"
 	// DiskError [Node, Op, Nth] fails the Nth operation of kind Op.
@@ -181,8 +187,8 @@ const (
 	Deposed  Target = "deposed"
 	Follower Target = "follower" // a node that does not lead
 	Rising   Target = "rising"   // the next node to campaign; the fault waits for that
-	Any      Target = "any"
-	Itself   Target = "itself" // the node at which the moment of Fault.When occurred
+	Any      Target = "any"      // a random node
+	Itself   Target = "itself"   // the node at which the moment of Fault.When occurred
 	// Other is the peer involved in the event that triggers the fault (it gets the vote, the
 	// leadership or the snapshot), or else another follower.
 	Other Target = "other"
@@ -206,7 +212,7 @@ type Moment string
 
 // The events at a node that a fault can wait for.
 const (
-	Starts     Moment = "starts"
+	Starts     Moment = "starts"      // the process starts
 	Campaigns  Moment = "campaigns"   // the node starts a pre-vote
 	Stands     Moment = "stands"      // the node becomes candidate in a new term
 	Votes      Moment = "votes"       // the node sends a durable vote to another node
@@ -225,12 +231,12 @@ const (
 
 	// The steps of a replacement. The last four occur at the leader, when it appends the change.
 
-	BecomesApplicant   Moment = "becomes-applicant"
-	IsAccepted         Moment = "is-accepted" // the applicant is about to set its files aside
-	MarksLost          Moment = "marks-lost"
-	AddsSuccessor      Moment = "adds-successor"
-	RemovesPredecessor Moment = "removes-predecessor"
-	PromotesSuccessor  Moment = "promotes-successor"
+	BecomesApplicant   Moment = "becomes-applicant"   // the node asks to be replaced
+	IsAccepted         Moment = "is-accepted"         // the applicant may set its files aside
+	MarksLost          Moment = "marks-lost"          // the leader marks a member as lost
+	AddsSuccessor      Moment = "adds-successor"      // the leader adds a successor
+	RemovesPredecessor Moment = "removes-predecessor" // the leader removes the old member
+	PromotesSuccessor  Moment = "promotes-successor"  // the leader makes a successor a voter
 )
 
 // commonMoments occur in any plan, and replacementMoments only with Plan.Replacement.
@@ -251,30 +257,29 @@ func Moments() []Moment { return slices.Concat(commonMoments, replacementMoments
 // set, the fault is only armed at At: it waits for that event at any node, and then for the delay
 // in the field After.
 type Fault struct {
-	At     Duration `yaml:"at"`
-	When   Moment   `yaml:"when,omitempty"`
-	After  Duration `yaml:"after,omitempty"`
-	For    Duration `yaml:"for,omitempty"`
-	Do     Kind     `yaml:"do"`
-	Node   Target   `yaml:"node,omitempty"`
-	Peer   Target   `yaml:"peer,omitempty"`
-	Groups [][]int  `yaml:"groups,omitempty,flow"`
-	Client int      `yaml:"client,omitempty"`
+	At     Duration `yaml:"at"`                    // the start, in simulated time, such as 1.5s
+	When   Moment   `yaml:"when,omitempty"`        // an event to wait for, from At on
+	After  Duration `yaml:"after,omitempty"`       // the delay after that event
+	For    Duration `yaml:"for,omitempty"`         // the time until the fault is healed
+	Do     Kind     `yaml:"do"`                    // the kind of fault
+	Node   Target   `yaml:"node,omitempty"`        // the victim, by number or role
+	Peer   Target   `yaml:"peer,omitempty"`        // the number of a second node
+	Groups [][]int  `yaml:"groups,omitempty,flow"` // lists of node numbers
+	Client int      `yaml:"client,omitempty"`      // a client's number, from 1
 	// Message is a raft message type such as MsgAppResp; empty for all types.
 	Message string `yaml:"message,omitempty"`
 	// PPM is the share of messages that the fault hits, the share of the CPU that it leaves, or a
 	// clock's drift, in parts per million.
 	PPM     int      `yaml:"ppm,omitempty"`
-	Latency Duration `yaml:"latency,omitempty"`
-	Period  Duration `yaml:"period,omitempty"`
-	Rate    int      `yaml:"rate,omitempty"` // in bytes per second
+	Latency Duration `yaml:"latency,omitempty"` // a delay
+	Period  Duration `yaml:"period,omitempty"`  // the time between repetitions
+	Rate    int      `yaml:"rate,omitempty"`    // in bytes per second
 	// Op is a disk operation: read, write, sync, create, rename, syncdir, remove, truncate or
 	// preallocate; empty for any except read. CrashAt also accepts OpRecovery and OpPersisted.
 	Op  string `yaml:"op,omitempty"`
-	Nth int    `yaml:"nth,omitempty"`
-	// Part is the part of the data directory that the fault hits, as one of the Part constants. If
-	// it is empty, that may be any part except PartEnd and PartTail. For DamageFile it is the kind
-	// of damage.
+	Nth int    `yaml:"nth,omitempty"` // counts operations, from 1
+	// Part is the part of the data directory that the fault hits, such as PartLog. If it is empty,
+	// that may be any part except PartEnd and PartTail. For DamageFile it is the kind of damage.
 	Part string `yaml:"part,omitempty"`
 	// Stays makes the fault permanent, provided that the other nodes are a quorum. The field For is
 	// then ignored.
@@ -453,16 +458,6 @@ func (f *Fault) validateTarget(p *Plan) error {
 	return requires(p.isNode(f.Node.Node()),
 		"a node: its number, leader, follower, rising, any, or with when itself or other")
 }
-
-// Faults that make a node slow only now and then, so that a mean would hide them.
-const (
-	// Retransmit [Node, PPM, Latency] delays a share of the messages between Node and its peers by
-	// Latency. On ordered links that is how packet loss appears above TCP.
-	Retransmit Kind = "retransmit"
-	// DiskPause [Node, Period, Latency] holds up syncs and snapshots for the first Latency of each
-	// Period.
-	DiskPause Kind = "disk-pause"
-)
 
 // validateIntermittent checks the fields of a Retransmit or DiskPause fault.
 func (f *Fault) validateIntermittent(p *Plan) error {

@@ -211,6 +211,9 @@ func (p *Plan) Validate() error {
 	for i := range p.Faults {
 		if err := errors.Join(p.Faults[i].validate(p), p.Faults[i].validateReferences(p),
 			p.Faults[i].validateUnusedFields()); err != nil {
+			if example := p.Faults[i].Do.example(); example != "" {
+				err = fmt.Errorf("%w; an example is %s", err, example)
+			}
 			return fmt.Errorf("plan: fault %d of %d, %s at %v: %w",
 				i+1, len(p.Faults), p.Faults[i].Do, p.Faults[i].At, err)
 		}
