@@ -187,6 +187,9 @@ func simplerThan(f plan.Fault) (all []plan.Fault) {
 		with(func(g *plan.Fault) { g.Do, g.Period = plan.Crash, 0 })
 	case plan.Flap:
 		with(func(g *plan.Fault) { g.Do, g.Period = plan.Isolate, 0 })
+	case plan.Suspend, plan.Freeze:
+		// These also hold messages back for a random time after their end, which no plan shows.
+		with(func(g *plan.Fault) { g.Do, g.For = plan.Isolate, f.For+second })
 	case plan.Lose:
 		with(func(g *plan.Fault) { g.PPM = 1_000_000 }) // removes the randomness
 	}
