@@ -55,7 +55,7 @@ export GO
 
 .DEFAULT_GOAL := help
 .PHONY: up down build build-raft-core run image binary release
-.PHONY: sim sim-nodes chaos check test test-all test-raft-core test-quick soak fuzz search sim-bugs sim-mutants sim-etcd chaos-canary sim-cover cover
+.PHONY: sim demo sim-nodes chaos check test test-all test-raft-core test-quick soak fuzz search sim-bugs sim-mutants sim-etcd chaos-canary sim-cover cover
 .PHONY: bench failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
 .PHONY: peers etcd-compat etcd-suite etcd-apps kube kube-storage kube-move kube-bench kube-apiserver kube-runner
 .PHONY: verify fmt lint vuln generate generated cross no-replace api-compat deploy-check pictures tools gotestsum clean help help-all
@@ -100,7 +100,9 @@ release: ## build archives, Debian packages, the image and the chart into dist/ 
 # ARGS="--seeds 100 --from 4000"
 sim: build ## run simulated clusters under faults (1 min)
 	@$(LOCKSTEP) sim $(ARGS)
-	@echo "make sim-nodes also simulates the servers, the transport and real clients" >&2
+
+demo: build ## plant a bug in a copy, find it, shrink it, and name its timeline (1 min)
+	@$(GO) run ./internal/devtools/demo
 
 # ARGS="--seed 17 --debug". ARGS=--help lists the flags.
 sim-nodes: ## run complete nodes and real clients from a seed (1 min; 3 min the first time)
@@ -171,7 +173,7 @@ cover: ## measure how much of the code the quick Go tests run
 
 ##@ Measure
 
-# ARGS="--workload b --workers 16". The first four rows and the flags are those of docs/images/benchmark.png.
+# ARGS="--workload b --workers 16"
 # Without ARGS, the load test of shrtyk/kv-store comes first, at a rate that two slow CPUs sustain.
 # It has no bounds, and --in-flight limits its sockets, so that a busy machine does not fail it.
 bench: build ## measure throughput and latency; includes etcd after `make peers` (3 min)
@@ -345,7 +347,7 @@ clean: ## remove bin/; data and reports stay
 	rm -rf bin
 
 # The targets that a newcomer needs.
-FIRST := up down build sim sim-nodes chaos check test test-all bench verify help-all
+FIRST := up down build sim demo sim-nodes chaos check test test-all bench verify help-all
 
 help: ## list the most useful targets
 	@awk -F ':[^#]*## ' '/^[a-z][a-z0-9-]*:[^#]*## / && index(" $(FIRST) ", " " $$1 " ") { printf "  %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
