@@ -25,7 +25,7 @@ type picture struct {
 // pictures begins with the benchmark, because the other runs raise the load average it reports.
 var pictures = []picture{
 	{
-		name: "benchmark", progress: "comparing with etcd, about 90 s; nothing else should run", run: runBenchmark,
+		name: "benchmark", progress: "comparing with etcd, about 40 s; nothing else should run", run: runBenchmark,
 		width: 900, height: 1200,
 		script: `
 			hide(".bar nav, .bar .file, .facts > :is(:nth-child(3), :nth-child(n+7)), .command, #figures");
@@ -121,6 +121,6 @@ func runChaos(ctx context.Context, r *runner) (string, error) {
 
 func runBenchmark(ctx context.Context, r *runner) (string, error) {
 	return r.report(ctx, "reports/bench/last/index.html", 0,
-		"bench", "compare", "lockstep-grpc", "lockstep-etcd", "etcd-leader", "etcd",
+		"bench", "compare", "etcd", "lockstep-etcd", "--workload", "a",
 		"--keys", "20000", "--for", "2s", "--warmup", "500ms")
 }
