@@ -21,6 +21,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -54,8 +55,8 @@ type Job struct {
 	Workers int    // the number of processes, at least 1
 	// FailFast stops the job from starting seeds after the first failure. Seeds in progress finish.
 	FailFast bool
-	// Dir receives a directory for each failure or, if there is none, one for the last seed. If Dir
-	// is empty, nothing is saved.
+	// Dir receives a directory for each failure or, if there is none, one for the last seed. It
+	// also receives one for Summary.Eventful. If Dir is empty, nothing is saved.
 	Dir string
 	// Replay returns the command that runs a seed again.
 	Replay func(seed uint64) string
@@ -123,7 +124,7 @@ func (f *coordinator) runWorkers() {
 	done := make(chan struct{})
 	go func() {
 		workers.Wait()
-		if err := f.saveLastRun(); err != nil {
+		if err := f.savePassingRuns(); err != nil {
 			f.abort(err)
 		}
 		close(done)
@@ -297,28 +298,46 @@ func (f *coordinator) saveRun(d *workerPair, first Report, dir string) (Failure,
 	return failure, err
 }
 
-// saveLastRun reruns the job's last seed and saves its trace in the directory LastName, for `make
-// check`. A failure of the rerun is reported like any other. If the job has already failed,
-// saveLastRun removes that directory instead, so that `make check` does not report an earlier job's
-// run.
-func (f *coordinator) saveLastRun() error {
-	if f.job.Dir != "" && len(f.summary.Failures) > 0 {
-		return os.RemoveAll(filepath.Join(f.job.Dir, LastName))
-	}
-	if f.job.Dir == "" || f.summary.Seeds == 0 || f.ctx.Err() != nil {
+// savePassingRuns saves the job's last seed in the directory LastName, for `make check`, and its
+// most eventful one. If the job has failed, it removes LastName instead, so that `make check` does
+// not report an earlier job's run.
+func (f *coordinator) savePassingRuns() (err error) {
+	s := f.summary
+	if f.job.Dir == "" || s.Seeds == 0 {
 		return nil
 	}
 	d := f.newWorkerPair()
 	defer f.stopWorkers(d)
-	dir := filepath.Join(f.job.Dir, LastName)
-	failure, err := f.saveRun(d, f.summary.last, dir)
-	if err != nil || failure.Kind == "" {
-		return ignoreCanceled(err)
+	if len(s.Failures) > 0 {
+		err = os.RemoveAll(filepath.Join(f.job.Dir, LastName))
+	} else {
+		_, err = f.savePassingRun(d, s.last, LastName)
 	}
-	found := Found{Seed: f.summary.last.Seed, Failure: failure, Replay: f.job.Replay(f.summary.last.Seed), Dir: dir}
-	f.lock.Lock()
-	f.summary.addFailure(found)
-	f.lock.Unlock()
-	f.found <- found
-	return nil
+	// Nondeterministic code would only repeat its failure with another seed.
+	diverged := slices.ContainsFunc(s.Failures, func(f Found) bool { return f.Kind == Determinism })
+	if err == nil && s.eventful != nil && !diverged {
+		s.eventfulDir, err = f.savePassingRun(d, *s.eventful, eventfulName)
+	}
+	return ignoreCanceled(err)
+}
+
+// savePassingRun reruns a seed that has passed, and returns the directory in which it has saved it.
+// A failure of the rerun is reported like any other.
+func (f *coordinator) savePassingRun(d *workerPair, r Report, name string) (string, error) {
+	if f.ctx.Err() != nil {
+		return "", nil
+	}
+	dir := filepath.Join(f.job.Dir, name)
+	failure, err := f.saveRun(d, r, dir)
+	if err != nil {
+		return "", err
+	}
+	if failure.Kind != "" {
+		found := Found{Seed: r.Seed, Failure: failure, Replay: f.job.Replay(r.Seed), Dir: dir}
+		f.lock.Lock()
+		f.summary.addFailure(found)
+		f.lock.Unlock()
+		f.found <- found
+	}
+	return dir, nil
 }

@@ -183,7 +183,7 @@ func TestWorkersChangeNothing(t *testing.T) {
 		one, three := run(t, jobOf(runner, seeds, 1)), run(t, jobOf(runner, seeds, 3))
 		for _, s := range []*Summary{one, three} {
 			s.Workers, s.Wall, s.CPU, s.Slowest, s.SlowestTime, s.last.Nanoseconds = 0, 0, 0, 0, 0, 0
-			s.last.CPU = 0
+			s.last.CPU, s.eventful.CPU, s.eventful.Nanoseconds = 0, 0, 0
 		}
 		require.Equal(t, one, three)
 		require.EqualValues(t, seeds, one.Seeds)

@@ -51,6 +51,8 @@ type Summary struct {
 	Porcupine   verdict.Tally
 	Failures    []Found // sorted by seed
 	last        Report  // of the highest seed
+	eventful    *Report
+	eventfulDir string
 }
 
 func newSummary(job *Job) *Summary {
@@ -89,6 +91,8 @@ func (s *Summary) add(r Report) {
 	}
 	if r.Failure != nil {
 		s.Counts.Failures++
+	} else if isMoreEventful(&r, s.eventful) {
+		s.eventful = &r
 	}
 	if r.Twice {
 		s.Twice++
@@ -102,6 +106,9 @@ func (s *Summary) add(r Report) {
 func (s *Summary) addFailure(f Found) {
 	s.Counts.Failures++
 	s.Failures = append(s.Failures, f)
+	if s.eventful != nil && s.eventful.Seed == f.Seed {
+		s.eventful = nil
+	}
 }
 
 func (s *Summary) sort() {

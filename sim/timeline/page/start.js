@@ -1,13 +1,14 @@
 // Sets the page up.
 
-// follow opens the URL's fragment: #event=500, #at=12.4s or #operation=17. It returns false if the
-// fragment names nothing.
+// follow opens the URL's fragment: #event=500, #at=12.4s, #operation=17 or #fit. It returns false
+// if the fragment names nothing.
 function follow(view) {
   const [, name, value] = /^#(event|at|operation)=(.+)$/.exec(location.hash) || [], t = parseTime(value || "");
   const o = name === "operation" && operations.find(o => o.number === +value);
   if (o) view.toOperation(o);
   else if (name === "event" && value >= 1 && value <= count) view.look(value - 1, true);
   else if (name === "at" && !isNaN(t)) view.toTime(t);
+  else if (location.hash === "#fit") { view.look(0); view.fit(); }
   else return false;
   return true;
 }

@@ -27,7 +27,7 @@ func NewCommand() *cobra.Command {
 		Args:  cli.NoUnknownCommand,
 		RunE:  cli.ShowHelp,
 		Long: `Start stores on this machine and measure their throughput, latency and cost under load.
-The method: ` + manual.URL + `benchmarks.md
+The method: ` + manual.Dir + `benchmarks.md
 
 A SUBJECT is a way to use a store: [NAME=]DRIVER[@WHERE]. Without WHERE the command starts the store. WHERE is a list of addresses of a
 running store, or what starts one: another lockstep binary, or the command for a node of another store, as for ` + "`lockstep chaos`" + `.

@@ -133,7 +133,7 @@ func (f *fileLoader) loadKey(key string, name, value *yaml.Node) error {
 	err := unknownNameError("key", key, f.position(name), names)
 	if _, ok := kvStoreKeys[key]; ok || slices.Contains(kvStoreSections, key) {
 		return fmt.Errorf("%w; if this file is kv-store's, pass it with -cfg_path instead of --config (%smigrating.md)",
-			err, manual.URL)
+			err, manual.Dir)
 	}
 	return err
 }

@@ -19,7 +19,7 @@ func (e Effective) CheckKVStoreData() error {
 	if len(logs) == 0 {
 		return nil
 	}
-	return exit.New(exit.BadData, "save the keys by the recipe in "+manual.URL+"migrating.md#data, stop kv-store, "+
+	return exit.New(exit.BadData, "save the keys by the recipe in "+manual.Dir+"migrating.md#data, stop kv-store, "+
 		"rename each data-N to old-data-N, start this node again, and import the keys",
 		"Lockstep can't read kv-store's data (%s), and would start empty", strings.Join(logs, ", "))
 }

@@ -44,7 +44,8 @@ One number, the seed, decides everything that happens in a run, so every failure
 
 Without flags, one worker process per CPU runs seeds for a minute. The first two failures are printed, each with the commands that replay
 and shrink it. The plan (all faults and operations), trace and timeline of a failed seed are saved in DIR/SEED, where DIR is the value of
---out. If no seed fails, the last one is saved in DIR/last. One seed in 16 runs twice, to verify that both runs are the same.
+--out. If no seed fails, the last one is saved in DIR/last. DIR/index.html sums up the run, and links to the timelines of the failures and
+of an eventful seed. One seed in 16 runs twice, to verify that both runs are the same.
 
 --seed runs one seed in this process. --plan runs a plan from a file, and saves the run in DIR/plan. ` + "`lockstep sim plan`" + ` prints a seed's
 plan, which you can edit.

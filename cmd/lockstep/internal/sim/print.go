@@ -15,7 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
-	"github.com/lockstepdb/lockstep/internal/lib/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/page"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -137,19 +137,28 @@ func printTables(out io.Writer, sum *fleet.Summary) {
 	t.Flush()
 }
 
-// formatVerdict returns the first line of the output. err is the command's error, which can have
-// other causes than a failed seed, such as --require-probes.
-func (s *settings) formatVerdict(sum *fleet.Summary, err error) string {
+// verdictOf returns the result of a run of many seeds, for the terminal and the page. err is the
+// command's error, which can have other causes than a failed seed, such as --require-probes.
+func verdictOf(sum *fleet.Summary, err error) (standing page.Standing, word, detail string) {
+	seeds := human.Count(int(sum.Seeds), "seed")
 	switch {
 	case sum.Counts.Failures > 0:
-		return fmt.Sprintf("FAILED: %d of %s", sum.Counts.Failures, human.Count(int(sum.Seeds), "seed"))
+		return page.Bad, "FAILED", fmt.Sprintf("%d of %s", sum.Counts.Failures, seeds)
 	case sum.Interrupted:
-		return fmt.Sprintf("interrupted: %s passed", human.Count(int(sum.Seeds), "seed"))
+		return page.Open, "interrupted", seeds + " passed"
 	case err != nil:
-		return "FAILED: " + err.Error()
+		return page.Bad, "FAILED", err.Error()
 	}
-	return fmt.Sprintf("passed: %s%s; see %s for seed %d",
-		human.Count(int(sum.Seeds), "seed"), formatUndecided(sum), s.lastRunDir(), sum.Last())
+	return page.Good, "passed", seeds + formatUndecided(sum)
+}
+
+// formatVerdict returns the first line of the output.
+func (s *settings) formatVerdict(sum *fleet.Summary, err error) string {
+	standing, word, detail := verdictOf(sum, err)
+	if standing == page.Good {
+		detail += fmt.Sprintf("; see %s for seed %d", s.lastRunDir(), sum.Last())
+	}
+	return word + ": " + detail
 }
 
 // formatUndecided returns a clause with the number of histories that the linearizability checker
@@ -236,8 +245,8 @@ func (s *settings) printPreservedPlan() {
 	out := s.resultOutput()
 	kept := filepath.Join(s.Dir, s.runDirName(), fleet.PlanName)
 	fmt.Fprintf(out,
-		"  seed %d failed with a different plan, in another version or profile; run that plan with `%s --plan %s`\n",
-		s.Seed, s.Command, quote.Word(kept))
+		"  seed %d failed with a different plan, in another version or profile; run that plan with `%s`\n",
+		s.Seed, s.planCommand(kept))
 }
 
 // printComparisonWithSaved prints a note if this run has another program version or another trace

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -56,8 +57,12 @@ func (s *settings) runSeeds(ctx context.Context) error {
 	}
 	finish(timeline, err)
 	written := s.writeSummaryJSON(sum) // first, since the reader of the verdict may close the pipe
+	page, pageErr := s.writeSummaryPage(sum, err)
 	s.printSummary(sum, err)
-	return cmp.Or(written, err)
+	if pageErr == nil {
+		fmt.Fprintf(s.Out, "open in a browser: %s\n", page)
+	}
+	return cmp.Or(written, err, unwritableError("--out", pageErr))
 }
 
 // unreachedProbesError returns the error of --require-probes for probes that no run has reached. A
@@ -109,10 +114,21 @@ func (s *settings) commandLine(args string) string {
 	if s.Profile != plan.Profiles[0] {
 		line += " --profile " + s.Profile
 	}
-	if s.Dir != defaultDir {
-		line += " --out " + quote.Word(s.Dir)
+	return line + s.outFlag()
+}
+
+// planCommand returns the command line that runs the plan in a file.
+func (s *settings) planCommand(file string) string {
+	return s.Command + " --plan " + quote.Word(file) + s.outFlag()
+}
+
+// outFlag returns the flag that makes another command use this run's directory. Without it, a
+// failing replay would mark the default directory as failed for `make check`.
+func (s *settings) outFlag() string {
+	if s.Dir == defaultDir {
+		return ""
 	}
-	return line
+	return " --out " + quote.Word(s.Dir)
 }
 
 // checkCommand returns the `lockstep check` command line for the history that is saved in dir.
@@ -221,14 +237,14 @@ func (s *settings) newRecording() (*fleet.Recording, error) {
 		}
 	case stdio:
 		// Stdin cannot be read again, so the replay command names the saved copy of the plan.
-		r.Replay = s.Command + " --plan " + quote.Word(filepath.Join(s.Dir, s.runDirName(), fleet.PlanName))
+		r.Replay = s.planCommand(filepath.Join(s.Dir, s.runDirName(), fleet.PlanName))
 		var file []byte
 		if file, err = io.ReadAll(textfile.NewReader(s.In)); err != nil {
 			return nil, exit.Wrap(exit.BadData, "", err)
 		}
 		r.Plan, r.File, err = decodePlan(s.runLabel(), file)
 	default:
-		r.Replay = s.Command + " --plan " + quote.Word(s.File)
+		r.Replay = s.planCommand(s.File)
 		r.Plan, r.File, err = readPlan(s.File)
 	}
 	if s.Until == 0 { // a run that --until cuts short is not saved
@@ -280,8 +296,9 @@ func decodePlan(name string, file []byte) (*plan.Plan, []byte, error) {
 		} else if abs, err := filepath.Abs(name); err == nil { // go test changes the directory
 			name = abs
 		}
+		pattern := regexp.QuoteMeta(p.User.Test)
 		return nil, nil, exit.New(exit.BadData,
-			fmt.Sprintf("run `SIMTEST_PLAN=%s go test -run %s`", quote.Word(name), quote.Word(p.User.Test)),
+			fmt.Sprintf("run `SIMTEST_PLAN=%s go test -run %s`", quote.Word(name), quote.Word(pattern)),
 			"the plan needs the clients of the Go test %s", human.Clean(p.User.Test))
 	}
 	if p.Profile == "" {

@@ -14,7 +14,6 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
-	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/shrink"
@@ -48,7 +47,7 @@ func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 		return a.failureError(ctx, err, errors.Is(err, shrink.ErrPasses))
 	}
 	dir := filepath.Join(s.Dir, fmt.Sprintf("%d-shrunk", a.plan.Seed))
-	replay := s.Command + " --plan " + quote.Word(filepath.Join(dir, fleet.PlanName))
+	replay := s.planCommand(filepath.Join(dir, fleet.PlanName))
 	_, err = os.Stat(filepath.Join(dir, fleet.PlanName))
 	replaced := err == nil
 	if err := a.saveRun(ctx, r.Plan, &r.Report,

@@ -100,6 +100,7 @@ func TestTheOutputFitsOnAScreen(t *testing.T) {
 	}
 	out.WriteString("seeds from 4000000000 on\n")
 	s.printSummary(sum, exitError(sum))
+	out.WriteString("open in a browser: reports/sim/index.html\n")
 	out.WriteString("lockstep: " + exitError(sum).Error())
 	lines := strings.Split(out.String(), "\n")
 	require.LessOrEqual(t, len(lines), 24, out.String())
