@@ -148,7 +148,11 @@ func (c *command) buildAndRun(ctx context.Context) error {
 	if c.debug {
 		return c.debugSeed(ctx, p)
 	}
-	finish := rundir.Track(reportsDir)
+	track := rundir.Track
+	if c.single {
+		track = rundir.TrackSingle
+	}
+	finish := track(reportsDir)
 	err = c.search(ctx, p)
 	if ctx.Err() != nil && err != errFailed {
 		err = errInterrupted

@@ -44,3 +44,17 @@ func Track(base string) (finish func(page string, err error)) {
 		}
 	}
 }
+
+// TrackSingle is like Track for a run of one seed or plan, which says nothing about other seeds.
+// Unless it fails, it leaves the problem of a run with another page in place. It sets no mark,
+// because a debugger or a closed pipe often kills such a run.
+func TrackSingle(base string) (finish func(page string, err error)) {
+	return func(page string, err error) {
+		var old Problem
+		text, _ := os.ReadFile(filepath.Join(base, ProblemName))
+		ofAnother := json.Unmarshal(text, &old) == nil && filepath.Join(base, old.Page) != filepath.Clean(page)
+		if !ofAnother || exit.CodeOf(err) == exit.Failure {
+			Track(base)(page, err)
+		}
+	}
+}

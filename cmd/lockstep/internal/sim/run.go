@@ -165,7 +165,7 @@ func (s *settings) runSingle(ctx context.Context) (err error) {
 		return err
 	}
 	if r.Dir != "" {
-		finish := rundir.Track(s.Dir)
+		finish := rundir.TrackSingle(s.Dir)
 		defer func() { finish(filepath.Join(r.Dir, fleet.LanesName), err) }()
 	}
 	lines := &traceWriter{out: s.Out}
