@@ -2,14 +2,17 @@ package e2e
 
 import (
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
 	"github.com/stretchr/testify/require"
+	"google.golang.org/grpc"
 )
 
 // startOldStore imitates a leader and a follower of kv-store, and returns their addresses.
@@ -73,7 +76,7 @@ func TestTheCommandsForMovingWork(t *testing.T) {
 		return value
 	}
 
-	for _, old := range []string{leader, follower} {
+	for _, old := range []string{leader, follower, follower + "/"} {
 		r.numbers["OLD"] = old
 		writeFile(t, r.path, "keys.txt", keys)
 		require.Empty(t, run("bash", 0))
@@ -81,6 +84,7 @@ func TestTheCommandsForMovingWork(t *testing.T) {
 		for key, want := range values {
 			require.Equal(t, want, takeValue(key), key)
 		}
+		r.numbers["OLD"] = strings.TrimSuffix(old, "/")
 		for _, key := range []string{"a", "empty"} {
 			r.numbers["KEY"] = key
 			run("curl", 0)
@@ -97,4 +101,42 @@ func TestTheCommandsForMovingWork(t *testing.T) {
 	r.numbers["KEY"] = "absent"
 	run("curl", 22)
 	require.Empty(t, mustRun(t, binary, "kv", "list", "--endpoint", endpoints(c)))
+}
+
+// A node of Lockstep is the old leader here, since it has the same service.
+func TestTheScriptForKeysOfGRPCWorks(t *testing.T) {
+	t.Parallel()
+	needs(t, "bash", "curl", "grpcurl", "jq")
+	c := start(t, testcluster.Options{Nodes: 1})
+	kv := func(args ...string) string {
+		return mustRun(t, binary, append([]string{"kv", "--endpoint", endpoints(c)}, args...)...)
+	}
+	values := map[string]string{"users/1": "line\n", ` ü"\ `: "é", "empty": ""}
+	keys := "absent\r\n\n"
+	for key, value := range values {
+		kv("put", key, value)
+		keys += key + "\n"
+	}
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	refusing := grpc.NewServer()
+	go refusing.Serve(listener)
+	defer refusing.Stop()
+
+	r := newReader(t, c)
+	scripts := regexp.MustCompile("(?s)```bash\n(.*?)```").FindAllStringSubmatch(document(t, "docs/migrating.md"), -1)
+	require.Len(t, scripts, 2)
+	writeFile(t, r.path, "save.sh", scripts[1][1])
+	writeFile(t, r.path, "keys.txt", keys)
+	command := "bash save.sh " + listener.Addr().String() + " " + endpoints(c) + " < keys.txt > keys.jsonl"
+	out, err := r.shell(within(t), command).CombinedOutput()
+	require.EqualError(t, err, "exit status 1")
+	require.Regexp(t, "^not saved: absent: ", string(out))
+	for key := range values {
+		kv("del", key)
+	}
+	kv("import", filepath.Join(r.path, "keys.jsonl"))
+	for key, want := range values {
+		require.Equal(t, want, kv("get", key))
+	}
 }
