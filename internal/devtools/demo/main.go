@@ -53,7 +53,8 @@ func run() error {
 	if err := runWithoutBug(filepath.Join(dir, fleet.PlanName)); err != nil {
 		return err
 	}
-	fmt.Printf("\nopen in a browser: %s\n", filepath.Join(dir, fleet.LanesName))
+	fmt.Println("\nThe check sees inside the nodes, so it fails even before a client gets an outdated value.")
+	fmt.Printf("open in a browser: %s\n", filepath.Join(dir, fleet.LanesName))
 	return nil
 }
 

@@ -64,7 +64,8 @@ func runNode(ctx context.Context, o options) error {
 		log.Warn("these settings of kv-store are ignored", "keys", o.Ignored)
 	}
 	if o.FromKVStore && strings.HasPrefix(o.Config.HTTPAddress, "localhost:") {
-		log.Warn("unlike kv-store, this node serves only clients on localhost; for others, set HTTP_HOST=0.0.0.0")
+		log.Warn("unlike kv-store, this node serves only clients on localhost; " +
+			"for others, set HTTP_HOST=0.0.0.0, and either TLS or LOCKSTEP_INSECURE=true")
 	}
 	TuneTimerSlack()
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)

@@ -74,7 +74,7 @@ func (s *settings) writeSummaryPage(sum *fleet.Summary, result error) (string, e
 			{"seeds", human.Thousands(sum.Seeds)},
 			{"simulated time", sum.Simulated.Round(time.Second).String()},
 			{"real time", fmt.Sprintf("%.1f s", sum.Wall.Seconds())},
-			{"operations", human.Thousands(sum.Operations)},
+			{"operations in the histories", human.Thousands(sum.Operations)},
 			{"faults", human.Thousands(sum.Injected)},
 			{"histories confirmed by porcupine", human.Thousands(sum.Porcupine.Confirmed)},
 			{"profile", sum.Profile},
@@ -93,7 +93,7 @@ func (s *settings) writeSummaryPage(sum *fleet.Summary, result error) (string, e
 	if r, dir := sum.Eventful(); r != nil {
 		v.Eventful = &seedView{
 			Title: fmt.Sprintf("Seed %d passed", r.Seed), Replay: s.replayCommand(r.Seed), Files: savedFiles(dir),
-			Text: fmt.Sprintf("%s in %v of simulated time. Faults: %s.", human.Count(r.Operations, "operation"),
+			Text: fmt.Sprintf("Faults in %v of simulated time: %s.",
 				time.Duration(r.Simulated).Round(time.Second), formatCounts(r.Faults)),
 			Fit: true,
 		}
