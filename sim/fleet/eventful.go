@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"cmp"
+	"time"
 
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -38,6 +39,9 @@ func eventfulness(r *Report) int {
 		score += min(1, r.Probes[name])
 	}
 	if r.Porcupine == verdict.Confirmed { // so its clients have a history to show
+		score++
+	}
+	if time.Duration(r.Simulated) < time.Minute { // idle hours would hide all other events
 		score++
 	}
 	return score
