@@ -82,6 +82,13 @@ const (
 	// EventHeap (Index, ID) reports the driver's memory after a garbage collection. Index holds the
 	// bytes that it could not free, and ID the part of them that is unused space between objects.
 	EventHeap
+	// EventLinkProgress (Peer) says that more bytes of a long append or of a snapshot have reached
+	// the peer. It is optional, and keeps a leader on a slow link from resigning.
+	EventLinkProgress
+	// EventForwardLink (Peer, Failed) says that the link on which the driver forwards writes to the
+	// peer is down, if the event's field Failed is set, and otherwise that it is up. It is
+	// optional: a link counts as up until it is reported.
+	EventForwardLink
 )
 
 // Event is an input to Node.Step. Its Kind determines which other fields are used.

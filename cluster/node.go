@@ -215,6 +215,8 @@ func (n *Node) handle(e *Event) {
 		n.health.shedding.crowded = true
 	case EventHeap:
 		n.onHeap(e.Index, e.ID)
+	case EventLinkProgress:
+	case EventForwardLink:
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}

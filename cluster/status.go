@@ -29,6 +29,14 @@ type Status struct {
 	// does not campaign, and gives up leadership if the other voters form a quorum without it.
 	AppendNanos int64
 	DiskHangs   bool
+	// StallNanos is for how long this leader has made no progress towards committing its entries.
+	// It is 0 until that has lasted for stallElections election timeouts.
+	StallNanos int64
+	// Resignations counts how often this process has stepped down because of such a stall.
+	Resignations uint64
+	// CannotForward is true while the node is not ready because its forwarding link to the leader
+	// is down.
+	CannotForward bool
 	// LeaseUntil is the time, on the clock of EventTick, until which the leader lease lets this
 	// node serve reads locally; 0 if it has no leader lease.
 	LeaseUntil int64

@@ -35,6 +35,9 @@ type Condition struct {
 	HalfOpen bool
 	// LosePPM is the packet loss, in parts per million.
 	LosePPM int
+	// PacketBytesMax drops every larger packet, as a wrong MTU does. A connection that sends one
+	// delivers nothing more in that direction until the link heals. 0 means no limit.
+	PacketBytesMax int
 	// Delay is the added latency. Jitter adds a further uniformly random latency up to its value.
 	// Proxies never reorder bytes.
 	Delay, Jitter time.Duration
@@ -55,6 +58,9 @@ func Either(c, o Condition) Condition {
 	c.CloseDelay = max(c.CloseDelay, o.CloseDelay)
 	if c.BytesPerSecond == 0 || o.BytesPerSecond > 0 && o.BytesPerSecond < c.BytesPerSecond {
 		c.BytesPerSecond = o.BytesPerSecond
+	}
+	if c.PacketBytesMax == 0 || (o.PacketBytesMax > 0 && o.PacketBytesMax < c.PacketBytesMax) {
+		c.PacketBytesMax = o.PacketBytesMax
 	}
 	return c
 }

@@ -46,6 +46,9 @@ const (
 	// Narrow [Node, Rate] limits what Node sends to its peers, and separately what it receives from
 	// them. Messages, snapshots and forwarded requests wait in one queue.
 	Narrow Kind = "narrow"
+	// MTU [Node, Bytes, Stays] drops everything larger than Bytes between Node and its peers, as a
+	// wrong MTU on its machine does. Heartbeats still pass.
+	MTU Kind = "mtu"
 	// Clog [Node, Peer] holds messages back, and delivers them together when the fault ends.
 	Clog Kind = "clog"
 	// ClientCut [Node] cuts Node off from all clients.
@@ -274,6 +277,7 @@ type Fault struct {
 	Latency Duration `yaml:"latency,omitempty"` // a delay
 	Period  Duration `yaml:"period,omitempty"`  // the time between repetitions
 	Rate    int      `yaml:"rate,omitempty"`    // in bytes per second
+	Bytes   int      `yaml:"bytes,omitempty"`   // the largest size that passes
 	// Op is a disk operation: read, write, sync, create, rename, syncdir, remove, truncate or
 	// preallocate; empty for any except read. CrashAt also accepts OpRecovery and OpPersisted.
 	Op  string `yaml:"op,omitempty"`
