@@ -79,7 +79,7 @@
 //	leader_commands, upgrade               commands that the leader proposes by itself
 //	disk_hang, lost_entries                disks that hang or lose synced data
 //	crosscheck, contradiction              directories that went back, and logs that have diverged
-//	memory_pressure, large_delete, probe   backpressure
+//	memory_pressure, large_delete          backpressure
 //	message*, codec, reason                peer messages and the reasons for refusals
 //	invariants*                            assertions, which are off in production
 package cluster

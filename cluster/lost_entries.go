@@ -143,15 +143,3 @@ func (n *Node) noteAcknowledgement(m *raftpb.Message) {
 			n.lastAppended()+1)
 	}
 }
-
-// isRejectionOfMatch reports whether a follower rejects the append that directly follows its
-// acknowledged index. Either it has lost entries, or the response is stale. Raft never probes below
-// an acknowledged index, so it would resend the same entries at once, in an endless loop. The
-// caller drops the response instead, and raft waits for the follower's next heartbeat response.
-func (n *Node) isRejectionOfMatch(m *raftpb.Message) bool {
-	if !m.GetReject() || m.GetTerm() != n.term {
-		return false
-	}
-	pr, _ := n.progressOf(m.GetFrom())
-	return pr.State == tracker.StateProbe && pr.Match > 0 && pr.Match == m.GetIndex()
-}

@@ -320,25 +320,6 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 // not campaign: it may have the longest log and win, and the others would then wait for it.
 func (n *Node) canLead() bool { return !n.isDiskHung() && !n.isInstalling() }
 
-// canSkipCommitNotice reports whether the append message m can be dropped because it carries only a
-// commit index while entries are in flight to the peer. A later message will carry that index too.
-// The result is false if a heartbeat response arrived in this Step, because raft then uses an empty
-// append to find out whether the entries in flight were lost.
-func (n *Node) canSkipCommitNotice(m *raftpb.Message) (skip bool) {
-	if m.GetType() != raftpb.MsgApp || len(m.GetEntries()) > 0 || m.GetIndex() <= m.GetCommit() || n.gotHeartbeatResp {
-		return false
-	}
-	if n.proposals.confChangeTerm == n.term {
-		// Send every commit index while a membership change is pending. If this leader died now, a
-		// follower that missed the commit of a removal would need the removed member's vote.
-		return false
-	}
-	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
-		skip = skip || id == m.GetTo() && pr.State == tracker.StateReplicate
-	})
-	return skip
-}
-
 // onRole updates n.role, and reacts to a change of term, leader or state.
 func (n *Node) onRole(soft *raft.SoftState) {
 	next := Role{State: n.role.State, Term: n.term, Leader: n.role.Leader}

@@ -8,6 +8,31 @@ import (
 
 // Raft is one running member of a Raft group, as cluster.Node uses it. The methods are those of
 // etcd's RawNode with asynchronous storage writes. The node calls one at a time.
+//
+// # Lost messages
+//
+// Any message to or from a peer may be lost, and ReportUnreachable reports only some losses. Links
+// fail, queues overflow, and the node itself drops messages while a condition lasts: entries while
+// its memory is full, its own requests for votes while it can't lead, and everything of a peer
+// whose log has diverged. So an engine must repeat these without waiting for another proposal:
+//
+//   - Heartbeats, with the commit index. A follower lowers that index, or drops the heartbeat, if
+//     it has not acknowledged the index.
+//   - An append to each follower that has not acknowledged the entire log. It may be empty.
+//   - A snapshot that ReportSnapshot reports as failed, or that the follower turns out to lack.
+//   - Its campaign. The node repeats ReadIndex itself.
+//
+// In return, a repeated message arrives once the link works and the condition has ended. A filter
+// that would drop every repetition must apply only to an engine that is known not to need the
+// message; see cluster/message_filter.go.
+//
+// # Changed messages
+//
+// The transport may delay an empty append briefly, and merge consecutive appends, which then get
+// one response. Of consecutive acknowledgements, and of equal responses, only the highest or the
+// first may be sent. Appends and their responses can be overtaken by other messages. The node uses
+// these fields itself, so an engine must ignore them: Index, Reject and RejectHint of a
+// MsgHeartbeatResp, LogTerm of a MsgAppResp that accepts, and Context of a MsgSnap.
 type Raft interface {
 	Tick()
 	Step(*raftpb.Message) error
