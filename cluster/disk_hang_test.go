@@ -309,6 +309,7 @@ func TestResigningAnswersAWaitingTransfer(t *testing.T) {
 func TestAWriteExpiresOnTimeAfterALaterChange(t *testing.T) {
 	s := newHangScenario(t, 3)
 	s.lost = func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgApp }
+	s.nodes[3].crashed = true // so that the leader stays
 	s.write(1)
 	s.write(1)
 	s.advanceTicks(10)

@@ -69,6 +69,7 @@
 //	node, event, effects, config, status*  the Node and its interface
 //	proposal, append, apply                the path of a write
 //	read, leader_lease, readiness          linearizable reads
+//	stalled_leader, forward_link           links that fail while heartbeats pass
 //	tick, log_time                         timers, and the replicated clock that expires leases
 //	log_cache, log_retention               the log entries that are held in memory
 //	snapshot*, backup, recovered           saving, sending and installing snapshots; startup

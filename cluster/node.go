@@ -42,6 +42,8 @@ type Node struct {
 	backups          backupState
 	transfer         leaderTransfer
 	triedTransferees []uint64 // transfer targets tried since the disk hung
+	stall            stallDetector
+	forwardLinks     forwardLinks
 	health           health
 	logTime          logTime
 	// memberVersions holds, by node id, what each peer has reported. To keep the node
@@ -184,6 +186,7 @@ func (n *Node) handle(e *Event) {
 		n.onSnapshotSaved(e.Index, e.Failed)
 	case EventSnapshotSent:
 		n.onSnapshotSent(e.Peer, e.Failed)
+		n.stall.onSnapshotSent(e.Peer, e.Failed)
 	case EventUnreachable:
 		n.raw.ReportUnreachable(e.Peer)
 		if e.Failed {
@@ -216,7 +219,9 @@ func (n *Node) handle(e *Event) {
 	case EventHeap:
 		n.onHeap(e.Index, e.ID)
 	case EventLinkProgress:
+		n.stall.onLinkProgress(e.Peer, n.clock.ticks)
 	case EventForwardLink:
+		n.forwardLinks.set(e.Peer, e.Failed)
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}
@@ -311,6 +316,7 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 		}
 		n.acks.requestLogCheck(m)
 		n.reportMemory(m)
+		n.reportSlowWrite(m)
 	}
 	n.assertMaySend(m)
 	n.effects.Messages = append(n.effects.Messages, m)
@@ -318,7 +324,7 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 
 // canLead reports whether this node could serve writes as leader. If not, it still votes but does
 // not campaign: it may have the longest log and win, and the others would then wait for it.
-func (n *Node) canLead() bool { return !n.isDiskHung() && !n.isInstalling() }
+func (n *Node) canLead() bool { return !n.isDiskHung() && !n.isInstalling() && !n.hasJustResigned() }
 
 // onRole updates n.role, and reacts to a change of term, leader or state.
 func (n *Node) onRole(soft *raft.SoftState) {
@@ -347,6 +353,7 @@ func (n *Node) onRole(soft *raft.SoftState) {
 	if led && next.State != Leader {
 		n.onLostLeadership()
 	}
+	n.stall.onRole(next, n.clock.ticks)
 	n.leaderLease.invalidate()
 	n.restartReads()
 	n.settleTransfer()
@@ -406,6 +413,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 		n.gotHeartbeatResp = true
 		n.noteInstaller(m)
 		n.noteMemory(m)
+		n.noteFitness(m)
 		n.onLogCheckRequest(m)
 	case raftpb.MsgReadIndex:
 		take = n.canAnswerReadIndex()

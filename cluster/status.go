@@ -114,7 +114,8 @@ func (n *Node) Status() Status {
 		AppendNanos: int64(n.appendTicks()) * n.config.TickNanos, DiskHangs: n.isDiskHung(),
 		Founding: n.isFounding(), HandOvers: n.health.handOvers, LastHandOver: n.health.lastHandOver,
 		HandOverPauseNanos: n.health.pause.leftNanos, Contradictions: n.contradictions(),
-		ShedsLoad: n.health.shedding.stage > sheddingDue,
+		ShedsLoad:  n.health.shedding.stage > sheddingDue,
+		StallNanos: n.stallNanos(), Resignations: n.stall.resignations, CannotForward: n.cannotForward(),
 	}
 	for _, verdict := range n.health.slow {
 		s.Slow = append(s.Slow, verdict.SlowNode)

@@ -46,6 +46,8 @@ func (n *Node) onTick(now, wall int64) {
 	n.probeDiskDuringSnapshot()
 	n.assertDiskTested()
 	n.resignIfDiskHangs()
+	n.resignIfStalled()
+	n.forwardLinks.onTick(n.role.Leader)
 	n.checkHealth()
 	n.sendReports()
 	n.proposeTimeIfDue()

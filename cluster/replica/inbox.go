@@ -126,12 +126,12 @@ func (i *Inbox) GiveUp(owner any) {
 func (i *Inbox) BackupEnded() { i.backups-- }
 
 // Event queues an event for the node. While the Inbox is not open it drops the event, unless that
-// comes from a peer's handshake.
+// comes from a peer's handshake or reports the state of a link.
 func (i *Inbox) Event(e cluster.Event) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.Events = append(i.batch.Events, e)
 	} else if e.Kind == cluster.EventMemberVersion || e.Kind == cluster.EventMemberMemory ||
-		e.Kind == cluster.EventMemberReport && !e.Report.Outdated {
+		e.Kind == cluster.EventForwardLink || (e.Kind == cluster.EventMemberReport && !e.Report.Outdated) {
 		i.keepHandshakeEvent(e)
 	}
 }

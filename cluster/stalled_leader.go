@@ -1,0 +1,204 @@
+package cluster
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
+)
+
+// Heartbeats are small and have a connection of their own, so they may pass while entries do not,
+// as with a wrong MTU or a firewall. Raft would keep such a leader permanently. So a leader is
+// stalled while it has uncommitted entries, and no quorum makes progress with them. If the other
+// voters could form a quorum without it, it steps down, and lets them campaign first. Otherwise it
+// stays, because it can still serve reads.
+//
+// A transfer, as for a hung disk (disk_hang.go), is not possible: no follower has the entire log.
+// Timing the commit itself would depose a leader whose link is merely slow, and its successor would
+// drop the entry that was on its way.
+//
+// A driver need not report progress within an entry, and the fault may be the same at all nodes.
+// So a leader's patience doubles with each resignation, until a leader stays.
+
+const (
+	// stallElections is a leader's initial patience, in election timeouts. It is also the longest
+	// time for which the node defers its campaign.
+	stallElections = 6
+	// patienceDoublingsMax bounds the patience, at 51 minutes with the default timings.
+	patienceDoublingsMax = 10
+	// A resignation has helped once a leader has stayed for helpedPatienceFactor times the patience.
+	helpedPatienceFactor = 4
+	// responseElections is for how many election timeouts a heartbeat response counts.
+	responseElections = 2
+)
+
+// stallDetector decides when a leader resigns because nothing commits. Times are in ticks.
+type stallDetector struct {
+	voters []voterProgress // empty unless this node leads; at most one element for each member
+	commit uint64          // the commit index at the last tick
+	// progressAt is when a quorum last made progress, or had nothing to do. neededAt is when the
+	// other voters last could not have replaced this leader.
+	progressAt, neededAt uint64
+
+	resignations uint64
+	doublings    int    // of the patience
+	deferUntil   uint64 // 0 once another leader is known
+	roleSince    uint64 // when the term, the leader or this node's state last changed
+}
+
+// voterProgress is what a leader knows of one voter, which may be itself. Times are in ticks.
+type voterProgress struct {
+	id, match  uint64
+	progressAt uint64
+	// fitUntil is when the voter's last heartbeat response stops counting. It is 0 if that response
+	// said that the voter is itself the cause of a delay.
+	fitUntil uint64
+	// snapshotFailed is set if a snapshot has not reached the voter since it last acknowledged
+	// entries. Another transfer then counts as progress only while bytes arrive.
+	snapshotFailed bool
+}
+
+// voter returns the state of a voter, or nil.
+func (s *stallDetector) voter(id uint64) *voterProgress {
+	for i := range s.voters {
+		if s.voters[i].id == id {
+			return &s.voters[i]
+		}
+	}
+	return nil
+}
+
+// onRole starts over after a change of term, leader or state.
+func (s *stallDetector) onRole(role Role, now uint64) {
+	s.voters, s.progressAt, s.neededAt, s.roleSince = s.voters[:0], now, now, now
+	if role.Leader != 0 {
+		s.deferUntil = 0
+	}
+}
+
+// onLinkProgress handles EventLinkProgress.
+func (s *stallDetector) onLinkProgress(peer, now uint64) {
+	if v := s.voter(peer); v != nil {
+		v.progressAt = now
+	}
+}
+
+// onSnapshotSent records the end of a snapshot's transfer.
+func (s *stallDetector) onSnapshotSent(peer uint64, failed bool) {
+	if v := s.voter(peer); v != nil && failed {
+		v.snapshotFailed = true
+	}
+}
+
+// reportSlowWrite marks a heartbeat response if this node's disk has held up its acknowledgements
+// for an election timeout. It uses Vote, which raft does not read in messages between nodes. The
+// health reports are no substitute: they are optional, and tolerate a much slower disk.
+func (n *Node) reportSlowWrite(m *raftpb.Message) {
+	if n.appendTicks() >= uint64(n.config.ElectionTicks) {
+		m.Vote = new(uint64(1))
+	}
+}
+
+// noteFitness records from a heartbeat response whether a follower could take entries at once. It
+// can't while it installs a snapshot, is near its memory limit, or waits for its disk.
+func (n *Node) noteFitness(m *raftpb.Message) {
+	v := n.stall.voter(m.GetFrom())
+	if v == nil || m.GetTerm() != n.term {
+		return
+	}
+	v.fitUntil = 0
+	if !m.GetReject() && m.GetRejectHint() == 0 && m.GetVote() == 0 {
+		v.fitUntil = n.clock.ticks + responseElections*uint64(n.config.ElectionTicks)
+	}
+}
+
+// resignIfStalled runs at each tick. It steps down if this leader has been stalled for as long as
+// its patience lasts, and the other voters could have replaced it during all that time. The pending
+// proposals are then reported as Unknown, because this node may not receive the next leader's
+// entries either.
+func (n *Node) resignIfStalled() {
+	s, now := &n.stall, n.clock.ticks
+	patience := n.initialPatienceTicks() << s.doublings
+	if n.role.Leader != 0 && now-s.roleSince >= helpedPatienceFactor*patience && n.stallNanos() == 0 {
+		s.doublings = 0
+	}
+	if !n.isLeader() {
+		return
+	}
+	n.trackProgress()
+	if !n.isReplaceable() {
+		s.neededAt = now
+	}
+	if now-max(s.progressAt, s.neededAt) < patience {
+		return
+	}
+	s.resignations++
+	s.doublings = min(s.doublings+1, patienceDoublingsMax)
+	s.deferUntil = now + n.initialPatienceTicks()
+	n.stepDown()
+	n.drainReady() // so that the replies name no leader
+	n.settleAllUnknown(ReasonExpired)
+}
+
+// trackProgress updates when each voter, and when a quorum, last made progress.
+func (n *Node) trackProgress() {
+	s, now, last := &n.stall, n.clock.ticks, n.lastAppended()
+	first, _ := n.log.FirstIndex()
+	voters := n.conf.GetVoters()
+	s.voters = slices.DeleteFunc(s.voters, func(v voterProgress) bool { return !slices.Contains(voters, v.id) })
+	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
+		if kind == raft.ProgressTypeLearner {
+			return
+		}
+		if s.voter(id) == nil {
+			s.voters = append(s.voters, voterProgress{id: id, progressAt: now})
+		}
+		v := s.voter(id)
+		if pr.Match > v.match {
+			v.match, v.progressAt, v.snapshotFailed = pr.Match, now, false
+		}
+		awaitsSave := pr.Next < first && n.snapshots.saving != nil
+		receives := pr.State == tracker.StateSnapshot
+		if pr.Match >= last || ((awaitsSave || receives) && !v.snapshotFailed) {
+			v.progressAt = now
+		}
+	})
+	if n.commit >= last || n.commit != s.commit {
+		s.commit, s.progressAt = n.commit, now
+		return
+	}
+	times := make([]uint64, 0, 8)
+	for i := range s.voters {
+		times = append(times, s.voters[i].progressAt)
+	}
+	slices.Sort(times)
+	s.progressAt = max(s.progressAt, times[(len(times)-1)/2])
+}
+
+// isReplaceable reports whether the other voters that respond, and don't report themselves unfit,
+// form a quorum.
+func (n *Node) isReplaceable() bool {
+	fit := 0
+	for _, v := range n.stall.voters {
+		if r := n.health.reportOf(v.id); v.fitUntil > n.clock.ticks && (r == nil || r.fit) {
+			fit++
+		}
+	}
+	return 2*fit > len(n.stall.voters)
+}
+
+func (n *Node) initialPatienceTicks() uint64 { return stallElections * uint64(n.config.ElectionTicks) }
+
+// hasJustResigned reports whether this node has stepped down as a stalled leader, and still waits
+// for a successor. It has the longest log, so it would win again.
+func (n *Node) hasJustResigned() bool { return n.clock.ticks < n.stall.deferUntil }
+
+// stallNanos returns Status.StallNanos.
+func (n *Node) stallNanos() int64 {
+	ticks := n.clock.ticks - n.stall.progressAt
+	if n.role.State != Leader || ticks < n.initialPatienceTicks() {
+		return 0
+	}
+	return int64(ticks) * n.config.TickNanos
+}
