@@ -79,7 +79,9 @@ func (j *Injector) networkConditions(i *Injected) network.Weather {
 
 // isPeerFault reports whether a kind of fault affects only the traffic between nodes.
 func isPeerFault(k plan.Kind) bool {
-	return slices.Contains([]plan.Kind{plan.Partition, plan.Isolate, plan.OneWay, plan.Ring, plan.Flap, plan.Clog}, k)
+	return slices.Contains([]plan.Kind{
+		plan.Partition, plan.Isolate, plan.OneWay, plan.Ring, plan.Flap, plan.Clog, plan.MTU,
+	}, k)
 }
 
 // CheckEngine returns an error if nodes with the engine of that name can't recover from a kind of

@@ -154,6 +154,9 @@ func (g *generator) setParameters(f *Fault) {
 		if g.Below(2) == 0 {
 			f.Node = ""
 		}
+	case plan.MTU:
+		// The fault must last until the workload writes a large value, and a leader gives up.
+		f.Bytes, f.For = pick(g, 576, packetBytesDefault, packetBytesDefault), g.duration(3*second, 8*second)
 	case plan.Flap, Reset:
 		f.Period = g.duration(100*milli, 800*milli)
 	case plan.Storm:

@@ -99,6 +99,7 @@ var Groups = []Group{
 	{"stop", []plan.Kind{Stop, Rolling}},
 	{"partition", []plan.Kind{plan.Partition, plan.Isolate, plan.OneWay, plan.Ring, plan.Flap}},
 	{"loss", []plan.Kind{plan.Lose}},
+	{"mtu", []plan.Kind{plan.MTU}},
 	{"slow", []plan.Kind{plan.Slow, plan.Clog, Jitter, Bandwidth}},
 	{"connection", []plan.Kind{plan.ClientCut, plan.ClientDies, Reset, HalfOpen, SlowClose}},
 	{"disk", []plan.Kind{plan.DiskError, plan.DiskFull, plan.DiskLow}},
@@ -118,10 +119,10 @@ func Kinds() []plan.Kind {
 	return all
 }
 
-// Streams returns the kinds of faults that TCP proxies support: all except packet loss, because a
-// proxy sees only byte streams.
+// Streams returns the kinds of faults that TCP proxies support: all except those that drop
+// packets, because a proxy sees only byte streams.
 func Streams() []plan.Kind {
-	return slices.DeleteFunc(Kinds(), func(k plan.Kind) bool { return k == plan.Lose })
+	return slices.DeleteFunc(Kinds(), func(k plan.Kind) bool { return k == plan.Lose || k == plan.MTU })
 }
 
 // Parse parses a comma-separated list of groups and kinds. "all" means the kinds in the parameter

@@ -1,11 +1,18 @@
 package faults
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/network"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
+
+// packetBytesDefault is the largest packet that passes a plan.MTU without Fault.Bytes.
+const packetBytesDefault = 1200
+
+// packetBytesMax returns the size of the largest packet that passes a plan.MTU.
+func (f *Fault) packetBytesMax() int { return cmp.Or(f.Bytes, packetBytesDefault) }
 
 // cutCondition returns the condition of a link that the fault cuts.
 func (f *Fault) cutCondition() network.Condition {
@@ -36,6 +43,8 @@ func networkConditions(f *Fault, slot, n int) network.Weather {
 		setAllLinks(w, slot, n, network.Condition{Cut: true})
 	case plan.Lose:
 		dropPackets(w, f, slot, n)
+	case plan.MTU:
+		setPeerLinks(w, slot, n, network.Condition{PacketBytesMax: f.packetBytesMax()})
 	case plan.Slow:
 		setAllLinks(w, slot, n, network.Condition{Delay: time.Duration(f.Latency)})
 	case Jitter:

@@ -146,6 +146,10 @@ func (f *Fault) validate(p *Plan) error {
 		if f.PPM < 1 || f.PPM > 1_000_000 {
 			return errors.New("needs ppm from 1 to 1000000")
 		}
+	case plan.MTU:
+		if f.Bytes < 0 {
+			return errors.New("needs bytes above 0, or none")
+		}
 	case plan.Partition:
 		if len(f.Groups) == 0 {
 			return errors.New("needs groups")
@@ -177,7 +181,7 @@ func (f *Fault) validate(p *Plan) error {
 
 // extensibleKinds are the kinds of faults that can hit several nodes, and that can come and go.
 var extensibleKinds = []plan.Kind{
-	plan.Pause, plan.Starve, plan.DiskSlow, plan.DiskHang, plan.Slow, Jitter, Bandwidth, plan.Lose,
+	plan.Pause, plan.Starve, plan.DiskSlow, plan.DiskHang, plan.Slow, Jitter, Bandwidth, plan.Lose, plan.MTU,
 }
 
 // isExtended reports whether the fault has a field that changes where or when it applies, and that

@@ -108,6 +108,7 @@ func TestPlansThatAreWrongSaySo(t *testing.T) {
 		head + "faults:\n- {do: pause, every: 1s, lasts: 1s}\n":     "a longer every",
 		head + "faults:\n- {at: 1s, do: pause, both_ways: true}\n":  "only for lose",
 		head + "faults:\n- {at: 1s, do: lose}\n":                    "ppm",
+		head + "faults:\n- {at: 1s, do: mtu, bytes: -1}\n":          "bytes",
 		head + "faults:\n- {at: 1s, do: partition}\n":               "groups",
 		head + "faults:\n- {at: 1s, do: client-dies}\n":             "a client",
 		head + "faults:\n- {at: 1s, do: crash, node: itself}\n":     "itself",
@@ -127,6 +128,7 @@ func TestLists(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, Streams(), all)
 	require.NotContains(t, all, plan.Lose)
+	require.NotContains(t, all, plan.MTU)
 	for list, want := range map[string][]plan.Kind{
 		"none":            nil,
 		"pause":           {plan.Pause},
@@ -195,6 +197,15 @@ func TestWhatIsLost(t *testing.T) {
 	require.Equal(t, []network.Link{{From: 2, To: 3}}, lost(plan.Fault{Node: "2", Peer: "3"}, 2))
 	both := &Fault{Fault: plan.Fault{Do: plan.Lose, PPM: 5}, BothWays: true}
 	require.Len(t, networkConditions(both, 2, 3), 2*3, "to and from two peers and the clients")
+}
+
+func TestAWrongMTUAffectsPeersButNotClients(t *testing.T) {
+	for bytes, want := range map[int]int{0: 1200, 576: 576} {
+		f := Fault{Fault: plan.Fault{Do: plan.MTU, Bytes: bytes}}
+		c := network.Condition{PacketBytesMax: want}
+		require.Equal(t, network.Weather{{From: 2, To: 1}: c, {From: 1, To: 2}: c, {From: 2, To: 3}: c, {From: 3, To: 2}: c},
+			networkConditions(&f, 2, 3))
+	}
 }
 
 // In a ring each node reaches two neighbours. Of three nodes, only the middle one reaches both

@@ -91,7 +91,7 @@ func (n *Network) connect(node int, run func(func() error) error) error {
 	defer there.Close()
 	router, own := fmt.Sprintf("198.18.%d.1", node), address(node)
 	// Segmentation offload is disabled below (gso_max_segs 1), so that a drop loses one packet
-	// instead of a batch of up to 64 KiB.
+	// instead of a batch of up to 64 KiB, and a limit on the size of packets sees their real size.
 	err = n.router.Run(func() error {
 		return runTool(fmt.Sprintf("link add %[1]s type veth peer name eth0 netns /proc/%[2]d/fd/%[3]d\n"+
 			"addr add %[4]s/24 dev %[1]s\nlink set %[1]s up\n",

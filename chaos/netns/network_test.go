@@ -192,6 +192,26 @@ func TestAShareOfPacketsIsLost(t *testing.T) {
 	require.InDelta(t, sent*7/10, heard-1, sent/5, "six standard deviations")
 }
 
+func TestLargePacketsAreLost(t *testing.T) {
+	r := start(t)
+	near, far := r.pair(1)
+	large := strings.Repeat("x", 20_000)
+	r.set(network.Weather{up: {PacketBytesMax: 1500}})
+	r.send(near, large)
+	require.NoError(t, expectReceive(far, large, testTimeout), "the limit is for a packet, not for a write")
+
+	r.set(network.Weather{up: {PacketBytesMax: 1200}})
+	r.send(near, large[:1000])
+	require.NoError(t, expectReceive(far, large[:1000], testTimeout))
+	r.send(far, large)
+	require.NoError(t, expectReceive(near, large, testTimeout), "the other direction")
+	r.send(near, large[:1200])
+	r.send(near, "small")
+	require.ErrorIs(t, expectReceive(far, "x", moment), os.ErrDeadlineExceeded)
+	r.set(nil)
+	require.NoError(t, expectReceive(far, large[:1200]+"small", testTimeout))
+}
+
 func TestTheEndIsToldLate(t *testing.T) {
 	r := start(t)
 	near, far := r.pair(1)

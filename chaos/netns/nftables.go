@@ -46,6 +46,11 @@ func nftVerdicts(l network.Link, c network.Condition) []string {
 		return []string{fmt.Sprintf("tcp dport %d-%d drop", etcdPort, peerPort), reset}
 	}
 	var all []string
+	if c.PacketBytesMax > 0 {
+		// The length includes the IP header, like an MTU. The sender gets no ICMP message, from which
+		// it would learn to send smaller packets.
+		all = append(all, fmt.Sprintf("meta length > %d drop", c.PacketBytesMax))
+	}
 	if c.LosePPM > 0 {
 		all = append(all, fmt.Sprintf("numgen random mod 1000000 < %d drop", c.LosePPM))
 	}

@@ -64,9 +64,9 @@ func (n *Network) gate(l network.Link) *gate {
 	return g
 }
 
-// Can returns an error for packet loss, the only condition that proxies do not support.
+// Can returns an error for the conditions that drop packets, which proxies do not see.
 func (n *Network) Can(c network.Condition) error {
-	if c.LosePPM > 0 {
+	if c.LosePPM > 0 || c.PacketBytesMax > 0 {
 		return errors.New("proxies have no packets to lose: take --network namespaces")
 	}
 	return nil

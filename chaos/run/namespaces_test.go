@@ -55,7 +55,7 @@ func TestARunInNetworkNamespaces(t *testing.T) {
 	partition, lose := fault(plan.Partition, ""), fault(plan.Lose, "")
 	partition.Groups, partition.How, lose.PPM = [][]int{{1}, {2, 3}}, faults.Refuse, 50_000
 	n := inNamespaces(t, planOf(fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader), partition, lose,
-		fault(faults.Reset, plan.Any)))
+		fault(faults.Reset, plan.Any), fault(plan.MTU, plan.Leader)))
 	err := n.Run()
 	n.skipIfImpossible(t)
 	require.NoError(t, err, n.errs.String())
@@ -65,7 +65,7 @@ func TestARunInNetworkNamespaces(t *testing.T) {
 	}
 	require.NoError(t, json.Unmarshal(n.out.Bytes(), &found))
 	require.Equal(t, "passed", found.Verdict)
-	require.Len(t, found.Faults, 5)
+	require.Len(t, found.Faults, 6)
 	for _, k := range found.Faults {
 		require.Equal(t, 1, k.Injected, "%s: %s", k.Kind, k.Why)
 	}

@@ -241,6 +241,7 @@ The groups of faults, and their kinds:
   stop        stop: SIGTERM; rolling: all nodes restart in turn
   partition   partition, isolate, one-way; ring: each node reaches only its neighbours; flap: a node is cut off repeatedly
   loss        lose: packets are lost; needs --network namespaces
+  mtu         mtu: packets above "bytes" (default 1200) are lost between a node and its peers; needs --network namespaces
   slow        slow, jitter: a fixed or random delay, which needs netem in namespaces; bandwidth; clog: links hold all data back
   connection  client-cut: clients can't reach a node; client-dies; reset, half-open, slow-close
   disk        disk-error: writes fail; disk-full; disk-low: free space falls to the node's reserve
@@ -254,8 +255,8 @@ The groups of faults, and their kinds:
 disk-slow and disk-hang need Linux 5.5. They do not slow a store that writes with O_DSYNC or io_uring, and they keep its start command
 from using sudo. Only the groups wipe, rot and directory may cause a node to be replaced.
 
-A cut link drops all data, or with "how: refuse" resets its connections. The group slow-node, and pause, slow, jitter, bandwidth and
-lose, accept these fields, which the simulator does not have:
+A cut link drops all data, or with "how: refuse" resets its connections. The group slow-node, and pause, slow, jitter, bandwidth,
+lose and mtu, accept these fields, which the simulator does not have:
   count         the fault hits this many nodes
   every, lasts  the fault starts once in each period "every", and is active for the time "lasts"
   both_ways     lose also drops the packets that the node receives`,
