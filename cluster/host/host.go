@@ -253,7 +253,7 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	h.movedPeers = newMovedPeers(id.Instance)
 	h.transport = transport.New(transport.Options{Node: id.Node, Handler: handler, Logger: h.log,
 		Keyring: h.security.keyring, Protocol: transport.Protocol(h.config.PeerTransport),
-		RoundTrips: &h.metrics.etcd, Moves: h.movedPeers})
+		RoundTrips: &h.metrics.etcd, Moves: h.movedPeers, Links: transportHandler{h}})
 	h.writer, h.disk = newLogWriter(h, h.store), newDiskWorker(h, h.store)
 	if err := h.startTracing(d.Version); err != nil {
 		return err

@@ -42,6 +42,7 @@ type loop struct {
 	role      cluster.Role
 	unready   watch.UnreadyTimeout
 	memberLog memberLog
+	stallLog  stallLog
 }
 
 var _ replica.Driver = (*loop)(nil)
@@ -263,6 +264,7 @@ func (l *loop) publishStatus(now int64, tick bool) {
 	l.host.server.ShedLoad(s.ShedsLoad)
 	l.host.server.SetMemoryShort(l.replica.Node().MemoryUse().Short)
 	l.memberLog.update(l.host.log, l.host.metrics.slowHandOvers, &s)
+	l.stallLog.update(l.host.log, &s)
 	if l.unready.Over(now, s.Ready) {
 		l.host.watches.cancelAllUnready()
 	}

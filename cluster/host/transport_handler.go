@@ -78,6 +78,19 @@ func (p transportHandler) Ended(peer uint64) {
 	p.queue.pushEvent(cluster.Event{Kind: cluster.EventUnreachable, Peer: peer, Failed: true})
 }
 
+// ObserveProgress reports to the node that a long append or a snapshot is reaching a peer.
+func (p transportHandler) ObserveProgress(peer uint64) {
+	p.queue.pushEvent(cluster.Event{Kind: cluster.EventLinkProgress, Peer: peer})
+}
+
+// ObserveForwardLink reports the state of a forwarding link to the node, unless the node redirects
+// all writes. etcd's port always forwards them.
+func (p transportHandler) ObserveForwardLink(peer uint64, down bool) {
+	if p.config.Server.Writes != server.WritesRedirect || p.listeners.Etcd != nil {
+		p.queue.pushEvent(cluster.Event{Kind: cluster.EventForwardLink, Peer: peer, Failed: down})
+	}
+}
+
 func (p transportHandler) Answered(replies []cluster.Reply) { p.queue.answer(replies) }
 
 // forwardedRequest is a request that another node has forwarded to this one.

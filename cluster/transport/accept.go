@@ -69,6 +69,9 @@ func (t *Transport) accept(k LinkKind, s stream) error {
 			p.retryNow()
 		}
 	}
+	if k == Bulk || k == Snapshot {
+		t.inbound.add(s.Context(), theirs.Node, k)
+	}
 	switch k {
 	case Forward:
 		return t.acceptForwards(theirs.Node, s)
@@ -169,7 +172,7 @@ func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s stream) error {
 			if refusal := peering.EndsLink(handshaker{t}, theirs); refusal != nil {
 				return refusal
 			}
-			pong := peering.AppendFrame(nil, peering.FramePong, encodePongTime(t.now()))
+			pong := peering.AppendFrame(nil, peering.FramePong, t.inbound.appendProgress(encodePongTime(t.now()), from))
 			if err := s.SendMsg(&packet{pong}); err != nil {
 				return err
 			}

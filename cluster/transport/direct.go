@@ -113,6 +113,9 @@ func (s *directStream) sendNoWait(frames []byte) error {
 func (s *directStream) Read(b []byte) (int, error) {
 	n, err := s.conn.Read(b)
 	s.received.Store(true)
+	if s.account != nil {
+		s.account.arrivedBytes.Add(int64(n))
+	}
 	return n, err
 }
 

@@ -57,13 +57,17 @@
 //     single link that goes silent while pings are answered is replaced after unacknowledgedMax. If
 //     a proxy acknowledges its bytes, that takes keepaliveInterval plus peerSilenceMax with gRPC,
 //     or directSilentMax times directKeepalive with Direct.
+//   - While pings are answered, another link that breaks or stays down causes a warning.
+//     Options.Links learns whether the forwarding link is down, and whether a long append or a
+//     snapshot is making progress.
 //
 // # Files
 //
 //   - Outgoing: peer.go, route.go, link.go, link_write.go, dial.go, message_queue.go,
-//     forward_queue.go, commit_notice.go.
+//     forward_queue.go, commit_notice.go, link_monitor.go.
 //   - Incoming: accept.go, inbound_conn.go, forward_server.go.
 //   - peering_aliases.go names the protocol's messages. Their wire formats, the rules of the
 //     handshake and those of forwarded requests are in internal/peering, which the simulator runs.
-//   - snapshot.go has both sides of a snapshot transfer, and limits.go all bounds and timeouts.
+//   - snapshot.go has both sides of a snapshot transfer, and progress.go those of progress reports.
+//     limits.go has all bounds and timeouts.
 package transport

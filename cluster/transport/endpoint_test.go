@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -76,7 +77,7 @@ func newEndpointOf(t testing.TB, l net.Listener, o Options) *endpoint {
 	id := o.Node
 	e := &endpoint{t: t, id: id, instance: instanceOf(id), cluster: "c", address: l.Addr().String(),
 		known: map[uint64]cluster.Instance{}, unreachable: map[uint64]int{}}
-	o.Handler, o.Protocol = e, chosen
+	o.Handler, o.Protocol = e, cmp.Or(o.Protocol, chosen)
 	e.Transport = New(o)
 	served := make(chan error, 1)
 	go func() { served <- e.Serve(l) }()

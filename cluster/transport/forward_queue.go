@@ -34,8 +34,9 @@ type forwardQueue struct {
 	answered func([]cluster.Reply)
 	signal   chan struct{}
 
-	mu    sync.Mutex
-	calls peering.ForwardQueue
+	mu      sync.Mutex
+	calls   peering.ForwardQueue
+	replied bool // a reply has arrived since the last call of isUnanswered
 
 	replies []cluster.Reply // used only by receive and deliverReceived
 }
@@ -89,11 +90,21 @@ func (c *forwardQueue) receive(k peering.FrameKind, payload []byte) error {
 func (c *forwardQueue) deliverReceived() {
 	c.mu.Lock()
 	known := c.calls.Settle(c.replies)
+	c.replied = c.replied || len(known) > 0
 	c.mu.Unlock()
 	if len(known) > 0 {
 		c.answered(known)
 	}
 	c.replies = known[:0]
+}
+
+// isUnanswered reports whether calls are in flight, and none was answered since its last call.
+func (c *forwardQueue) isUnanswered() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	replied := c.replied
+	c.replied = false
+	return !replied && c.calls.InFlight() > 0
 }
 
 func (c *forwardQueue) onSent() {}

@@ -22,6 +22,10 @@ type inboundConn struct {
 	t *Transport
 
 	verified atomic.Bool // the handshake has verified the peer
+	// arrivedBytes counts all bytes of messages, and storing is set while the handler works on a
+	// snapshot instead of waiting for its next chunk. They show progress; see progress.go.
+	arrivedBytes atomic.Int64
+	storing      atomic.Bool
 
 	mu            sync.Mutex
 	bufferedBytes int64 // bytes of undelivered messages; also counted in t.bufferedBytes
@@ -42,7 +46,9 @@ func (c *inboundConn) Read(b []byte) (n int, err error) {
 	} else {
 		n, err = c.Conn.Read(b)
 	}
-	if err := c.admit(n, c.data.count(b[:n])); err != nil {
+	data := c.data.count(b[:n])
+	c.arrivedBytes.Add(int64(data))
+	if err := c.admit(n, data); err != nil {
 		return 0, err
 	}
 	return n, err

@@ -51,6 +51,19 @@ const (
 	// cover a round trip, which takes 200 ms between continents.
 	livenessProbeTimeout = 500 * time.Millisecond
 
+	// progressBytesMin is how many bytes of a long message count as progress. It exceeds the first
+	// packet of a message, which may pass where larger ones are dropped.
+	progressBytesMin = 8 << 10
+	// downPongsMax is for how many pongs a link may be down without a warning. After a partition, a
+	// link may take handshakeTimeout plus backoffMax longer to connect than the control link.
+	downPongsMax = int(5 * time.Second / pingInterval)
+	// A forwarding connection has timed out if it broke after unansweredPongsMin without a reply.
+	// If that repeats within timeoutMemoryPongs, the link counts as down for holdDownPongs, which
+	// outlasts the next timeout.
+	unansweredPongsMin = int(2 * time.Second / pingInterval)
+	timeoutMemoryPongs = int(time.Minute / pingInterval)
+	holdDownPongs      = int(3 * unacknowledgedMax / pingInterval)
+
 	directBufferBytes = 64 << 10
 	// directKeepalive is the keepalive interval of a direct (non-gRPC) stream. Each side sends at
 	// least one packet in any two consecutive intervals.

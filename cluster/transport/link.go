@@ -30,6 +30,7 @@ type link struct {
 
 	mu               sync.Mutex
 	cancelConnection context.CancelFunc // closes the current connection
+	lastError        error              // why the last connection ended or failed; for linkMonitor
 
 	sendMu sync.Mutex    // held from dequeuing frames until they are sent, to keep their order
 	direct *directStream // the current stream, if its protocol is Direct
@@ -210,6 +211,9 @@ func (l *link) onConnectionEnd(connected bool, err error, stopping bool) {
 	if stopping {
 		return
 	}
+	l.mu.Lock()
+	l.lastError = err
+	l.mu.Unlock()
 	if report {
 		l.peer.t.handler.Unreachable(l.peer.id)
 	}
@@ -221,8 +225,8 @@ func (l *link) onConnectionEnd(connected bool, err error, stopping bool) {
 
 // logEnd logs why a connection ended or, if connected is false, could not be established:
 // immediately if the cause differs from the last one, and otherwise every refusalLogEvery. Only the
-// control link logs above debug level. An unreachable peer is logged as a warning only after
-// peerSilenceMax, because it may still be starting.
+// control link logs above debug level; linkMonitor warns of the others. An unreachable peer is
+// logged as a warning only after peerSilenceMax, because it may still be starting.
 func (l *link) logEnd(connected bool, err error) {
 	now := time.Now()
 	if connected {
@@ -268,6 +272,7 @@ func (l *link) logEnd(connected bool, err error) {
 // argument silence is the timer that fires when no pong arrives, and each pong restarts it. It is
 // nil on a link that does not ping.
 func (l *link) readLoop(s stream, silence *time.Timer) error {
+	monitor := newLinkMonitor(l.peer) // used only if the link pings
 	for {
 		var p packet
 		if err := s.RecvMsg(&p); err != nil {
@@ -284,6 +289,7 @@ func (l *link) readLoop(s stream, silence *time.Timer) error {
 				silence.Reset(peerSilenceMax)
 				l.peer.drift.observe(payload, l.peer.t.now())
 				l.reportRoundTrip()
+				monitor.onPong(payload)
 			default:
 				if err := l.queue.receive(k, payload); err != nil {
 					return err

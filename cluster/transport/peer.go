@@ -3,6 +3,7 @@ package transport
 import (
 	"context"
 	"slices"
+	"sync/atomic"
 
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -18,6 +19,7 @@ type peer struct {
 	counters      *counters
 	drift         clockDrift
 	commitNotices commitNoticeDelay
+	sockets       [linkKinds]atomic.Pointer[outboundSocket]
 	t             *Transport
 	control       *link
 	bulk          *link

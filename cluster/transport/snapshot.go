@@ -193,7 +193,10 @@ func (r *SnapshotReceiver) Next() ([]byte, error) {
 	if r.ended {
 		return nil, io.EOF
 	}
+	conn := inboundOf(r.stream.Context()).conn
+	conn.storing.Store(false)
 	p, err := receiveWithin(r.stream, snapshotSilenceMax, r.cancelled)
+	conn.storing.Store(err == nil)
 	if errors.Is(err, io.EOF) {
 		return nil, io.ErrUnexpectedEOF
 	}

@@ -63,6 +63,7 @@ type Options struct {
 	Protocol   Protocol
 	RoundTrips RoundTripObserver // may be nil
 	Moves      Moves             // may be nil
+	Links      LinkObserver      // may be nil
 }
 
 // Transport connects a node with its peers.
@@ -78,11 +79,13 @@ type Transport struct {
 	server                               *grpc.Server
 	// bufferedBytes counts the bytes of partly received messages on all accepted connections.
 	bufferedBytes atomic.Int64
+	inbound       inboundTransfers
 
 	snapshotSilenceMax, snapshotFinishMax time.Duration
 
 	roundTrips RoundTripObserver // may be nil
 	moves      Moves             // may be nil
+	links      LinkObserver      // may be nil
 
 	began      time.Time
 	ctx        context.Context // cancelled by Close
@@ -105,7 +108,7 @@ func New(o Options) *Transport {
 		keyring: o.Keyring, began: time.Now(), ctx: ctx, cancel: cancel, direct: o.Protocol == Direct,
 		snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax, peers: map[uint64]*peer{},
 		advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{}, roundTrips: o.RoundTrips,
-		moves: o.Moves,
+		moves: o.Moves, links: o.Links, inbound: inboundTransfers{conns: map[*inboundConn]*inboundTransfer{}},
 	}
 	t.server = grpc.NewServer(
 		grpc.Creds(t.serverCredentials()),

@@ -121,6 +121,9 @@ func (q *ForwardQueue) Take(dst []byte) ([]byte, int) {
 	return dst, n
 }
 
+// InFlight returns the number of calls that were sent and are not answered.
+func (q *ForwardQueue) InFlight() int { return len(q.inFlight) }
+
 // Settle takes the replies that the peer has sent, and returns those for calls in flight, in the
 // same array.
 func (q *ForwardQueue) Settle(replies []cluster.Reply) []cluster.Reply {

@@ -24,7 +24,8 @@ const (
 	FrameRefusal                      // carries a Refusal
 	FrameMessage                      // a Raft message; see cluster.AppendMessage
 	FramePing                         // empty
-	// FramePong has the time of the sender's clock. Earlier releases send it empty.
+	// FramePong has the time of the sender's clock, and then a byte that is 1 if a long message or
+	// a snapshot from the other side is making progress. Earlier releases omit that byte, or both.
 	FramePong
 	FrameCall         // carries a Call
 	FrameAnswer       // carries the cluster.Reply to a Call

@@ -1,5 +1,5 @@
-// Package statustext has the words for a slow node, a replacement and a contradiction, so that the
-// log, the metrics, the status page and `lockstep status` use the same ones.
+// Package statustext has the words for a slow node, a stall, a replacement and a contradiction, so
+// that the log, the metrics, the status page and `lockstep status` use the same ones.
 package statustext
 
 import (
@@ -10,6 +10,12 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+)
+
+// What to check if a link fails while heartbeats pass, and if a leader commits nothing.
+const (
+	LinkAdvice  = "check the MTU and the firewalls between the nodes"
+	StallAdvice = LinkAdvice + ", and the followers' disks and memory"
 )
 
 // Cause returns the name of a cause in labels and JSON: "disk", "cpu" or "link". It returns

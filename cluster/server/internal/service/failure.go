@@ -163,6 +163,9 @@ func (s *Service) FailureDetail(f *Failure) string {
 	if f.Detail != "" {
 		return f.Detail
 	}
+	if f.Reason == kvpb.Reason_REASON_NO_LEADER && s.Backend.Status().CannotForward {
+		return "this node has no link to forward writes to the leader; use another node"
+	}
 	if f == FailRateLimited {
 		return fmt.Sprintf("the limit is %d a second (server.rate-max)", s.RateMax)
 	}

@@ -135,6 +135,8 @@ func (s *Service) UnreadyReason() string {
 		return ""
 	case st.Role.Leader == 0:
 		return cmp.Or(s.WaitReason(), "no leader known")
+	case st.CannotForward:
+		return "no link to forward writes to the leader"
 	default:
 		return "catching up"
 	}

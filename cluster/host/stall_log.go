@@ -1,0 +1,41 @@
+package host
+
+import (
+	"log/slog"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/statustext"
+)
+
+// stallLog logs when this node can't commit as a leader, or can't forward writes as a follower. Its
+// fields are what it has logged last.
+type stallLog struct {
+	resignations           uint64
+	stalled, cannotForward bool
+}
+
+// update logs what has changed since the last call. s must have node numbers.
+func (l *stallLog) update(log *slog.Logger, s *cluster.Status) {
+	stalled := s.StallNanos > 0
+	switch {
+	case s.Resignations > l.resignations:
+		log.Warn("this leader stepped down because nothing committed: " + statustext.StallAdvice)
+	case stalled && !l.stalled:
+		log.Warn("nothing commits, and this node remains the leader for now: "+statustext.StallAdvice,
+			"for", time.Duration(s.StallNanos))
+	case !stalled && l.stalled && s.Role.State == cluster.Leader:
+		log.Info("this leader makes progress again")
+	}
+	l.resignations, l.stalled = s.Resignations, stalled
+	if s.Role.Leader == 0 || s.CannotForward == l.cannotForward {
+		return // an election says nothing about the link
+	}
+	l.cannotForward = s.CannotForward
+	if s.CannotForward {
+		log.Warn("this node is not ready because it can't forward writes to the leader: "+statustext.LinkAdvice,
+			"leader", s.Role.Leader)
+	} else {
+		log.Info("this node can serve writes again", "leader", s.Role.Leader)
+	}
+}
