@@ -102,6 +102,9 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	if status.Code(err) == codes.DataLoss {
 		a.Reason = policy.ReasonDamaged
 	}
+	if a.Reason.Next() == policy.Elsewhere && ctx.Err() == nil {
+		c.reportFailure(number, a.Reason)
+	}
 	return &RefusedError{
 		Operation: "backup", Reason: a.Reason, Node: address, Message: refusal.message, Cause: ctx.Err(),
 	}

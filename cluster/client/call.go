@@ -176,6 +176,7 @@ func (c *Client) attempt(ctx context.Context, req *call) {
 	if d.Probe && c.config.process == nil {
 		n.startProbes()
 		defer n.stopProbes()
+		c.awaitTrial(ctx, n, req, d)
 	}
 	if !n.verified.Load() {
 		c.attemptUnary(ctx, verifyAttempt, n, req, d)
@@ -363,8 +364,10 @@ func (c *Client) giveUp(ctx context.Context, req *call, unsent bool) {
 	now := c.now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	number := req.decision.Node
 	req.decision = c.policy.Expired(now, &req.op, unsent)
 	c.wakeReady()
+	c.redial(number)
 }
 
 // submitAnswer passes the attempt's answer to the policy and gets the next decision.
@@ -378,7 +381,8 @@ func (c *Client) submitAnswer(ctx context.Context, req *call) {
 	req.noteFailure()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	switch n := c.nodes[d.Node]; {
+	number := d.Node
+	switch n := c.nodes[number]; {
 	case a.Reason == policy.ReasonUnreachable && c.config.process == nil:
 		n.verified.Store(false)
 	case a.Reason == policy.ReasonNotLeader && n.member == req.result.leader.node:
@@ -397,7 +401,9 @@ func (c *Client) submitAnswer(ctx context.Context, req *call) {
 		*d = c.policy.Expired(now, &req.op, true) // the next attempt is not made
 	}
 	c.wakeReady()
-	if a.Outcome == policy.Done && !req.op.Pinned {
+	if a.Outcome != policy.Done {
+		c.redial(number)
+	} else if !req.op.Pinned {
 		c.locate(now)
 		c.compareNodes(now, req)
 	}

@@ -22,7 +22,11 @@ func (c *Client) Status(ctx context.Context, options ...Option) (*kvpb.StatusRes
 func (c *Client) Members(ctx context.Context, options ...Option) (*kvpb.MembersResponse, error) {
 	return callUnary(ctx, c, "members", policy.Read, options,
 		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.MembersResponse, error) {
-			return kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{}, grpc.Peer(p))
+			r, err := kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{}, grpc.Peer(p))
+			if err == nil && r.Leader == 0 {
+				c.reportLeaderless(n)
+			}
+			return r, err
 		})
 }
 

@@ -78,8 +78,15 @@ func (c *Client) locate(now int64) {
 // askForMembers asks a node for the members, and passes its response to the retry policy.
 func (c *Client) askForMembers(number int) {
 	r, err := c.nodeByNumber(number).members(c.context, locateTimeout)
-	if err != nil || !c.recordMembers(number, r) {
-		return // regular calls will notice if the node has failed or is foreign
+	if err == nil { // regular calls will notice if the node has failed
+		c.learnMembers(number, r)
+	}
+}
+
+// learnMembers adds the addresses in a node's response, and passes the response to the retry policy.
+func (c *Client) learnMembers(number int, r *kvpb.MembersResponse) {
+	if !c.recordMembers(number, r) {
+		return // regular calls will notice that the node is foreign
 	}
 	addresses := map[uint64]string{} // of the voters, by node
 	for _, m := range r.Members {

@@ -82,6 +82,18 @@ func (k *leaseKeeper) startKeepAlive(l *Lease) {
 	k.wake()
 }
 
+// repeatKeepAlives sends the keep-alives that are in progress once more, after the client has moved
+// to another node. The earlier ones continue, since in a slow cluster they are answered first.
+func (k *leaseKeeper) repeatKeepAlives() {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	for _, l := range k.queue.renewing() {
+		l.renewing = false
+		k.schedule(l)
+	}
+	k.wake()
+}
+
 // schedule queues a lease for its next keep-alive, or for the time at which it is lost if that is
 // earlier. The caller holds k.mu.
 func (k *leaseKeeper) schedule(l *Lease) {

@@ -58,6 +58,18 @@ func (a *leaseQueue) first() (l *Lease, at int64) {
 	return v.leases[len(v.leases)-1], v.at
 }
 
+// renewing returns the leases with a keep-alive in progress.
+func (a *leaseQueue) renewing() (leases []*Lease) {
+	for _, bucket := range a.buckets {
+		for _, l := range bucket.leases {
+			if l.renewing {
+				leases = append(leases, l)
+			}
+		}
+	}
+	return leases
+}
+
 // bucketHeap implements heap.Interface, with the earliest bucket on top.
 type bucketHeap []*leaseBucket
 

@@ -51,8 +51,9 @@ const (
 type node struct {
 	client  *Client
 	address string
-	conn    grpc.ClientConnInterface
-	channel *grpc.ClientConn // the same connection; nil in the simulator
+	conn    grpc.ClientConnInterface // the node itself, except in the simulator
+	channel atomic.Pointer[channel]  // written under mu; nil in the simulator
+	dialed  atomic.Pointer[string]   // the IP address and port of the last dial
 	traffic traffic
 	// twin is the same node with a second connection, for comparisons; nil before the first one.
 	// Client.mu guards it.
@@ -62,6 +63,10 @@ type node struct {
 	verified     atomic.Bool
 	member       uint64        // its id, as it last reported it; Client.mu guards it
 	verification *verification // nil unless one is in progress; Client.mu guards it
+	// redialing is true while a call of Client.redial is scheduled. trialDone is closed when the last
+	// trial connection is decided, and nil before the first. Client.mu guards both.
+	redialing bool
+	trialDone chan struct{}
 
 	mu     sync.Mutex
 	stream *stream // nil before the first operation and after a failure
@@ -75,13 +80,24 @@ func newNode(c *Client, address string, extra ...grpc.DialOption) (*node, error)
 		n.verified.Store(true) // the simulator has one cluster
 		return n, nil
 	}
+	ch, err := n.newChannel(extra...)
+	if err != nil {
+		return nil, err
+	}
+	n.conn = n
+	n.channel.Store(ch)
+	return n, nil
+}
+
+// newChannel returns a channel to the node's address, which connects at its first call.
+func (n *node) newChannel(extra ...grpc.DialOption) (*channel, error) {
 	target, options := n.dialTarget()
 	conn, err := grpc.NewClient(target, append(append(options, extra...),
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff: backoff.Config{
 				BaseDelay: reconnectMin, Multiplier: 1.6, Jitter: 0.2, MaxDelay: reconnectMax,
 			},
-			MinConnectTimeout: max(connectMin, c.config.ConnectTimeout),
+			MinConnectTimeout: max(connectMin, n.client.config.ConnectTimeout),
 		}),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveTimeout}),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(receiveBytesMax), grpc.MaxCallSendMsgSize(math.MaxInt32)),
@@ -94,8 +110,9 @@ func newNode(c *Client, address string, extra ...grpc.DialOption) (*node, error)
 	if err != nil {
 		return nil, err
 	}
-	n.conn, n.channel = conn, conn
-	return n, nil
+	ch := &channel{ClientConn: conn}
+	ch.replaced, ch.markReplaced = context.WithCancel(context.Background())
+	return ch, nil
 }
 
 // dialTarget returns the gRPC target and dial options for the node. gRPC resolves and dials an
@@ -108,8 +125,10 @@ func (n *node) dialTarget() (target string, options []grpc.DialOption) {
 		return address, options
 	}
 	dialer := net.Dialer{Timeout: max(acceptMin, c.ConnectTimeout)}
-	return lookupScheme + ":///" + address, append(options, grpc.WithResolvers(resolverBuilder{c.lookup}),
+	names := resolverBuilder{host: c.lookup, after: n.dialed.Load()}
+	return lookupScheme + ":///" + address, append(options, grpc.WithResolvers(names),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
+			n.dialed.Store(&address)
 			conn, err := socket.Dial(ctx, &dialer, address, keepaliveTimeout)
 			if err != nil {
 				return nil, err
@@ -123,7 +142,7 @@ func (n *node) dialTarget() (target string, options []grpc.DialOption) {
 // afterwards. It also returns nil if connecting has failed, since the next call on the connection
 // reports the cause.
 func (n *node) awaitConnection(ctx context.Context) error {
-	if n.channel.GetState() == connectivity.Ready {
+	if n.channel.Load().GetState() == connectivity.Ready {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, n.client.config.ConnectTimeout)
@@ -137,12 +156,13 @@ func (n *node) awaitConnection(ctx context.Context) error {
 
 // awaitConnectionUntil is awaitConnection with no other limit than the context.
 func (n *node) awaitConnectionUntil(ctx context.Context) error {
-	for state := n.channel.GetState(); state == connectivity.Idle || state == connectivity.Connecting; {
-		n.channel.Connect() // no effect while already connecting
-		if !n.channel.WaitForStateChange(ctx, state) {
+	ch := n.channel.Load()
+	for state := ch.GetState(); state == connectivity.Idle || state == connectivity.Connecting; {
+		ch.Connect() // no effect while already connecting
+		if !ch.WaitForStateChange(ctx, state) {
 			return ctx.Err()
 		}
-		state = n.channel.GetState()
+		state = ch.GetState()
 	}
 	return nil
 }
@@ -204,11 +224,12 @@ func (n *node) closeStream() {
 }
 
 func (n *node) close() error {
-	if n.channel == nil {
+	ch := n.channel.Load()
+	if ch == nil {
 		return nil
 	}
 	if n.twin != nil {
-		return errors.Join(n.twin.close(), n.channel.Close())
+		return errors.Join(n.twin.close(), ch.Close())
 	}
-	return n.channel.Close()
+	return ch.Close()
 }

@@ -38,6 +38,7 @@ type stream struct {
 	handed   uint64
 	received bool // the node has sent a response
 	failed   bool
+	draining bool // the stream takes no more operations, and ends after the last pending one
 	// timer wakes the pending calls whose attempts time out. One timer for the stream is much
 	// cheaper than a timer for each call.
 	timer   *time.Timer
@@ -67,7 +68,7 @@ func (s *stream) submit(ctx context.Context, req *call, o *operation) submitResu
 	defer s.mu.Unlock()
 	size := len(o.key) + len(o.value) + operationOverheadMax
 	switch {
-	case s.failed:
+	case s.failed, s.draining:
 		return streamFailed
 	case s.queued > 0 && s.queued+size > queueBytesMax, s.pending.count() == slotsMax:
 		return queueFull
@@ -247,7 +248,23 @@ func (s *stream) deliver(results []result, answered []chan struct{}) []chan stru
 		answered = append(answered, req.wake)
 		req.setAnswer(answerOfResult(r), *r)
 	}
+	s.endIfDrained()
 	return answered
+}
+
+// drain ends the stream once no call is pending on it, so that no outcome becomes unknown.
+func (s *stream) drain() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.draining = true
+	s.endIfDrained()
+}
+
+// endIfDrained ends a draining stream that has no pending call. The caller holds s.mu.
+func (s *stream) endIfDrained() {
+	if s.draining && s.pending.count() == 0 {
+		s.cancel()
+	}
 }
 
 // withdraw stops waiting for a call's result. If the message with the call's operation was not
@@ -260,6 +277,7 @@ func (s *stream) withdraw(req *call) (unsent bool) {
 		return false
 	}
 	s.pending.remove(req)
+	defer s.endIfDrained()
 	if req.carrier.number <= s.handed {
 		return false
 	}

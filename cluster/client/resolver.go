@@ -27,7 +27,12 @@ type lookupHost func(ctx context.Context, host string) ([]string, error)
 // resolverBuilder creates the DNS resolvers for gRPC. gRPC's own resolver repeats a lookup only
 // after 30 s. By then a rolling restart can have given every pod a new IP address, and the client
 // would know none of them.
-type resolverBuilder struct{ host lookupHost }
+type resolverBuilder struct {
+	host lookupHost
+	// after is the IP address and port that an earlier channel has dialed last, or nil. The addresses
+	// are then tried in order from the next one on, so that successive channels reach all nodes.
+	after *string
+}
 
 // Scheme implements resolver.Builder.
 func (resolverBuilder) Scheme() string { return lookupScheme }
@@ -44,7 +49,8 @@ func (l resolverBuilder) Build(
 		host = "localhost"
 	}
 	w := &dnsResolver{
-		lookup: l.host, host: host, port: port, cc: cc, again: make(chan struct{}, 1), done: make(chan struct{}),
+		lookup: l.host, after: l.after, host: host, port: port, cc: cc,
+		again: make(chan struct{}, 1), done: make(chan struct{}),
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	w.cancel = cancel
@@ -60,6 +66,7 @@ func (l resolverBuilder) Build(
 // dnsResolver resolves the name of one node.
 type dnsResolver struct {
 	lookup     lookupHost
+	after      *string // see resolverBuilder
 	host, port string
 	cc         resolver.ClientConn
 	again      chan struct{} // requests a lookup; capacity 1
@@ -125,6 +132,11 @@ func (w *dnsResolver) update(ips []string) {
 		return
 	}
 	w.last = sorted
+	if w.after != nil {
+		last, _, _ := net.SplitHostPort(*w.after) // it is the result of JoinHostPort
+		next := slices.Index(sorted, last) + 1
+		ips = slices.Concat(sorted[next:], sorted[:next])
+	}
 	all := make([]resolver.Address, 0, len(ips))
 	for _, ip := range ips {
 		all = append(all, resolver.Address{Addr: net.JoinHostPort(ip, w.port)})

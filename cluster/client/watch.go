@@ -184,7 +184,8 @@ func (w *watcher) next(ctx context.Context) (*kvpb.WatchResponse, error) {
 			w.stream = nil
 			if w.context.Err() != nil && ctx.Err() == nil {
 				// The client itself closed the stream: the caller took longer than watchHoldMax or
-				// left an earlier loop over the watch, or the client has adopted another cluster.
+				// left an earlier loop over the watch, or the client has adopted another cluster or
+				// replaced the connection.
 				continue
 			}
 			w.cancel()
@@ -236,6 +237,8 @@ func (w *watcher) handleStreamError(ctx context.Context, err error) error {
 		}
 	}
 	c.policy.Left(now, w.node)
+	c.policy.Failed(now, w.node, a.Reason)
+	c.redial(w.node)
 	return nil
 }
 
@@ -285,6 +288,7 @@ func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, req *call) 
 	simhook.AfterFunc(w.client.config.process, w.context, func() { w.client.watches.Add(-1) })
 	w.request.Revision = w.position.Begin()
 	var r *kvpb.WatchResponse
+	ch := n.channel.Load()
 	stream, err := kvpb.NewKVClient(n.conn).Watch(req.identity.attach(w.context), w.request)
 	if err == nil {
 		r, err = stream.Recv()
@@ -296,6 +300,11 @@ func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, req *call) 
 	if err != nil {
 		w.cancel()
 		return nil
+	}
+	if ch != nil {
+		// The watch moves with the client. Its node may never end the stream.
+		forget := context.AfterFunc(ch.replaced, w.cancel)
+		context.AfterFunc(w.context, func() { forget() })
 	}
 	w.stream, w.request.Instance, w.epoch = stream, r.Instance, req.identity.epoch
 	return r

@@ -58,6 +58,7 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 	}
 	hinted := a.Hinted && !op.isPinned() && c.target.followHint(now, a.Leader, a.Term, a.Outcome == Done)
 	if a.Outcome == Done {
+		c.done[op.Kind]++
 		c.target.markAlive(op.lastNode)
 		c.noteOwnCluster(op.lastNode)
 		return c.handleDone(now, random, op, &a)
@@ -71,8 +72,11 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 	// be partitioned, or removed from the cluster without knowing it. It would respond the same way
 	// again, so the client moves to another node.
 	leave := a.Reason.Next() == outcome.Elsewhere || a.Reason == ReasonDeadline && c.hasWaitedLong(now, op)
-	if !hinted && !op.isPinned() && leave {
-		c.target.markFailed(now, op.lastNode)
+	if leave {
+		c.noteFailure(now, op, a.Reason)
+	}
+	if leave && !hinted {
+		c.avoidLastNode(now, op)
 	}
 	return c.retryOrStop(now, random, op, &a)
 }

@@ -34,6 +34,11 @@
 // After an operation was done, call [Client.Locate] and [Client.Compare]. They ask for queries in
 // the background, by which the client follows the leader and leaves a slow node.
 //
+// # Several nodes at one address
+//
+// After an attempt has failed, call [Client.Redial]. It asks for trial connections, by which the
+// client leaves a node behind a load balancer, or one of the nodes that share a name.
+//
 // # Clusters
 //
 // An address may lead to another cluster. Pass a node's members to [Client.Identified] before its
@@ -149,6 +154,8 @@ type Client struct {
 	promptSentAt [NodesMax]int64
 	comparison   comparison
 	identity     identity
+	redials      [NodesMax]redial
+	done         [Write + 1]uint64 // number of successful attempts, by Kind
 }
 
 // New returns a client that has sent nothing yet, or an error that names the invalid setting.
@@ -244,14 +251,22 @@ func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
 		if op.mayWrite() && !unsent {
 			op.markUnknown(ReasonNoAnswer)
 		}
-		if !op.isPinned() && c.hasWaitedLong(now, op) {
-			c.target.markFailed(now, op.lastNode)
+		if c.hasWaitedLong(now, op) {
+			c.noteFailure(now, op, ReasonNoAnswer)
+			c.avoidLastNode(now, op)
 		}
 	}
 	if c.closed {
 		return c.stop(op, ReasonClosed)
 	}
 	return c.stopLate(op)
+}
+
+// avoidLastNode moves the client away from the node of the operation's last attempt.
+func (c *Client) avoidLastNode(now int64, op *Operation) {
+	if !op.isPinned() && !c.hasMovedSince(op) {
+		c.target.markFailed(now, op.lastNode)
+	}
 }
 
 // hasWaitedLong reports whether the current attempt has waited long enough to suspect its node.

@@ -1,0 +1,128 @@
+package client
+
+import (
+	"context"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+// This file opens the trial connections by which a client finds another node at the same address.
+// Package policy has the rules: see policy.Client.Redial.
+
+const (
+	// redialInterval is how often the client asks the policy whether a trial connection is due.
+	redialInterval = 50 * time.Millisecond
+	// silenceMin is how much longer than a trial connection the current one may take to respond.
+	silenceMin = 100 * time.Millisecond
+	// trialWaitMax bounds how long a retry waits for the result of a trial connection.
+	trialWaitMax = 250 * time.Millisecond
+)
+
+// reportFailure passes the failure of a request that has no attempts to the policy.
+func (c *Client) reportFailure(number int, reason Reason) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.policy.Failed(c.now(), number, reason)
+	c.redial(number)
+}
+
+// reportLeaderless records that a node has named no leader in a successful call. A caller that polls
+// until there is a leader has no failed attempt, and would otherwise stay with that node.
+func (c *Client) reportLeaderless(n *node) {
+	c.mu.Lock()
+	number := c.numbers[n.address]
+	c.mu.Unlock()
+	c.reportFailure(number, policy.ReasonNone)
+}
+
+// redial opens trial connections to the address of a node in the background, for as long as the
+// policy asks for them. It follows each failure. The caller holds c.mu.
+func (c *Client) redial(number int) {
+	if c.config.process != nil {
+		return // the simulator has one node at each address
+	}
+	n := c.nodes[number]
+	dial, again := c.policy.Redial(c.now(), c.random(), number)
+	if dial {
+		current, done := n.channel.Load(), make(chan struct{})
+		n.trialDone = done
+		c.running.Go(func() {
+			defer close(done)
+			c.tryConnection(number, current)
+		})
+	}
+	if !again || n.redialing {
+		return
+	}
+	n.redialing = true
+	c.running.Go(func() {
+		select {
+		case <-time.After(redialInterval):
+		case <-c.closing:
+		}
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		n.redialing = false
+		c.redial(number)
+	})
+}
+
+// tryConnection opens a trial connection to the address of a node, and replaces the channel
+// `current` with it if the policy prefers the node that it has reached.
+func (c *Client) tryConnection(number int, current *channel) {
+	n, began := c.nodeByNumber(number), time.Now()
+	trial, err := n.newChannel()
+	if err != nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(c.context, max(connectMin, c.config.ConnectTimeout))
+	defer cancel()
+	responded := make(chan *kvpb.MembersResponse, 1)
+	c.running.Go(func() {
+		r, err := kvpb.NewClusterClient(current).Members(ctx, &kvpb.MembersRequest{})
+		if err == nil && current.replaced.Err() == nil {
+			c.learnMembers(number, r) // the address may be that of a single node
+		}
+		responded <- r
+	})
+	// Without a response the result is nil, which is all that the policy needs.
+	offered, _ := kvpb.NewClusterClient(trial).Members(ctx, &kvpb.MembersRequest{})
+	var known *kvpb.MembersResponse
+	select {
+	case known = <-responded:
+	case <-time.After(silenceMin + time.Since(began)):
+	}
+	c.mu.Lock()
+	move := !c.closed && n.channel.Load() == current && c.policy.Redialed(c.now(), number, known, offered)
+	if move {
+		n.replaceChannel(trial)
+	}
+	c.mu.Unlock()
+	if !move {
+		_ = trial.Close() // fails only if it is closed already
+		return
+	}
+	c.recordMembers(number, offered)
+	c.keeper.repeatKeepAlives()
+}
+
+// awaitTrial delays the attempt after a timeout briefly, while a trial connection to its node is
+// undecided. The attempt would otherwise wait even longer at the node that the client is leaving.
+func (c *Client) awaitTrial(ctx context.Context, n *node, req *call, d *policy.Decision) {
+	c.mu.Lock()
+	done := n.trialDone
+	c.mu.Unlock()
+	if done == nil || req.answer.Reason != policy.ReasonNoAnswer {
+		return
+	}
+	select {
+	case <-done:
+	case <-ctx.Done():
+	case <-time.After(min(trialWaitMax, time.Duration(d.At-c.now())/8)):
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	d.At = c.policy.Verified(c.now(), &req.op)
+}
