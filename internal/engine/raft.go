@@ -31,8 +31,13 @@ import (
 // The transport may delay an empty append briefly, and merge consecutive appends, which then get
 // one response. Of consecutive acknowledgements, and of equal responses, only the highest or the
 // first may be sent. Appends and their responses can be overtaken by other messages. The node uses
-// these fields itself, so an engine must ignore them: Index, Reject and RejectHint of a
+// these fields itself, so an engine must ignore them: Index, Reject, RejectHint and Vote of a
 // MsgHeartbeatResp, LogTerm of a MsgAppResp that accepts, and Context of a MsgSnap.
+//
+// # Stepping down
+//
+// The node makes a useless leader step down with two MsgCheckQuorum in a row, and then drops its
+// MsgPreVote for a while. An engine without pre-vote must defer its campaign itself.
 type Raft interface {
 	Tick()
 	Step(*raftpb.Message) error

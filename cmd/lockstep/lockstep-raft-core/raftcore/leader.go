@@ -13,6 +13,9 @@ import (
 // quorumElections is how many election timeouts a leader stays without responses from a quorum.
 const quorumElections = 2
 
+// deferElections is for how many election timeouts a former leader lets the others campaign first.
+const deferElections = 6
+
 // leadership is the state that only a leader has.
 type leadership struct {
 	first   uint64 // the index of its first entry
@@ -92,6 +95,7 @@ func (n *member) acknowledge(p *peer) {
 // wait, and followers that still hear it would elect no other.
 func (n *member) Tick() {
 	n.ticks++
+	n.deferCampaign()
 	ticksMax := quorumElections * n.config.ElectionTick
 	responsive := func(p *peer) bool { return n.ticks-p.heardAt <= ticksMax }
 	if n.isLeader() && !n.isQuorum(responsive) {
@@ -100,6 +104,18 @@ func (n *member) Tick() {
 	// Appends can keep the followers of a resigned leader from campaigning.
 	if l := &n.leadership; l.transferee != raft.None && n.ticks-l.resignedAt > ticksMax {
 		n.stepDown(n.term + 1)
+	}
+}
+
+// deferCampaign keeps the library of a leader that had to step down from campaigning, until another
+// leader is known. It has the longest log, so it would win again. To drop its requests for votes
+// would not do: without pre-vote it would still raise its term, and so depose its successor.
+func (n *member) deferCampaign() {
+	if n.leader != raft.None || n.vote == n.config.ID {
+		n.deferUntil = 0
+	}
+	if n.ticks < n.deferUntil {
+		n.library.resetElectionTimer(n.term)
 	}
 }
 

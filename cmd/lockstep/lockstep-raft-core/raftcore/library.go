@@ -3,6 +3,7 @@ package raftcore
 import (
 	"context"
 	"log/slog"
+	"math"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -142,6 +143,14 @@ func (l *library) advanceTerm(term uint64) {
 	q := newRequest(l.RequestVote)
 	q.Term, q.LastLogTerm = int64(term), noTerm
 	_, _ = l.RequestVote(context.Background(), q)
+}
+
+// resetElectionTimer postpones the campaign of a follower in the given term. The library has no
+// method for that, so this is an append that matches no log.
+func (l *library) resetElectionTimer(term uint64) {
+	q := newRequest(l.AppendEntries)
+	q.Term, q.LeaderId, q.PrevLogIndex = int64(term), l.position(raft.None), math.MaxInt64
+	_, _ = l.AppendEntries(context.Background(), q)
 }
 
 // The library's messages are in an internal package. They can't be named here, but can be inferred

@@ -28,6 +28,7 @@ type member struct {
 	leader             uint64 // raft.None if none is known
 	ticks              int
 	leadership         leadership
+	deferUntil         int // the tick before which it starts no campaign; see deferCampaign
 
 	ready    raft.Ready     // what the node has yet to take
 	reported raft.SoftState // as the node knows it
@@ -78,8 +79,9 @@ func (n *member) Step(m *raftpb.Message) error {
 		n.journal.snapshotsPending--
 	case m.GetType() == raftpb.MsgStorageApplyResp:
 		n.journal.applying = false
-	case m.GetType() == raftpb.MsgCheckQuorum && n.isLeader(): // the node's disk hangs
+	case m.GetType() == raftpb.MsgCheckQuorum && n.isLeader(): // it is stalled, or its disk hangs
 		n.stepDown(n.term + 1)
+		n.deferUntil = n.ticks + deferElections*n.config.ElectionTick
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package raftcore
 
 import (
+	"fmt"
 	"slices"
 	"sync"
 	"testing"
@@ -274,6 +275,22 @@ func TestAResignedLeaderCommitsItsEntriesButSendsNoHeartbeat(t *testing.T) {
 		n.receive(`type:MsgAppResp from:2 term:2 index:3`)
 		n.pass(election + 2*tick)
 		require.Equal(t, raft.StateFollower, n.BasicStatus().RaftState, "although a quorum responds")
+	})
+}
+
+func TestAFormerLeaderCampaignsIfNoOtherNodeWins(t *testing.T) {
+	withNode(t, func(t *testing.T, n *testNode) {
+		n.lead()
+		n.receive(`type:MsgCheckQuorum`)
+		n.pass(election)
+		n.receive(`type:MsgVote from:2 term:4 index:1 logTerm:1`)
+		n.pass((deferElections - 1) * election)
+		require.Empty(t, n.take(raftpb.MsgVote, 2))
+		require.EqualValues(t, 4, n.BasicStatus().GetTerm())
+		n.pass(2 * election)
+		require.NotEmpty(t, n.take(raftpb.MsgVote, 2))
+		n.receive(fmt.Sprint(`type:MsgVoteResp from:2 term:`, n.BasicStatus().GetTerm()))
+		require.Equal(t, raft.StateLeader, n.BasicStatus().RaftState)
 	})
 }
 
