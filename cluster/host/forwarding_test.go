@@ -65,3 +65,24 @@ func TestWithoutAMajorityRequestsEndSoon(t *testing.T) {
 	}
 	require.Less(t, time.Since(began), testTimeout)
 }
+
+func TestOnlyANodeThatForwardsWritesNeedsItsForwardingLink(t *testing.T) {
+	for name, c := range map[string]struct {
+		writes        string
+		etcd, reports bool
+	}{
+		"forward":            {server.WritesForward, false, true},
+		"auto":               {server.WritesAuto, false, true},
+		"redirect":           {server.WritesRedirect, false, false},
+		"redirect with etcd": {server.WritesRedirect, true, true},
+	} {
+		h := &Host{queue: newQueue(1)}
+		h.config.Server.Writes = c.writes
+		if c.etcd {
+			h.listeners.Etcd = bind(t)
+		}
+		h.queue.open(nil)
+		transportHandler{h}.ObserveForwardLink(2, true)
+		require.Equal(t, c.reports, len(h.queue.close(cluster.ReasonStopping).Events) == 1, name)
+	}
+}

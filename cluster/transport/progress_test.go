@@ -151,7 +151,7 @@ func TestProgressIsReportedOnlyWhileALongTransferMoves(t *testing.T) {
 	}
 	run("a slow snapshot", func(t *testing.T) {
 		a, _, o := newNarrowPair(t, GRPC, false, 1<<30)
-		sendSnapshotInBackground(t, a, 1, 8<<20)
+		sendSnapshotInBackground(t, a, 1, 2<<20)
 		eventually(t, "progress is reported", func() bool { return o.progressReports() >= 3 })
 	})
 	run("a snapshot that is being stored, until its sender gives up", func(t *testing.T) {
@@ -192,6 +192,10 @@ func TestProgressToAnEarlierReleaseIsWhatItsKernelAcknowledges(t *testing.T) {
 	p.counters[Bulk].connected.Add(1)
 	pong := encodePongTime(time.Hour)
 	require.False(t, p.hasProgress(pong), "the link is idle")
+	p.sockets[Snapshot].Store(&outboundSocket{conn: sender})
+	p.counters[Snapshot].connected.Add(1)
+	require.True(t, p.hasProgress(pong), "the receiver has all of a snapshot, and stores it")
+	require.False(t, p.hasProgress(append(pong, 0)), "a peer that reports progress knows better")
 
 	go func() { _, _ = sender.Write(make([]byte, 64<<20)) }()
 	for range 3 {

@@ -73,7 +73,8 @@ groups:
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepcontradiction
 
       # The leader has changed more than four times in 15 minutes. Unless you are restarting nodes,
-      # something keeps the leaders from responding within an election timeout.
+      # something keeps the leaders from responding within an election timeout, or
+      # [from committing](#writes-fail-although-all-nodes-run).
       #
       # If "Sync, p99" is high, the nodes need faster disks. If "Event loop step, p99" is far above
       # a millisecond, they lack CPU time. If both are low, repair the network, or raise the
@@ -175,8 +176,9 @@ groups:
       # More than 1% of the requests fail, not counting invalid ones. Find the reason in "Failures
       # by reason":
       #
-      # - `no_leader`, `outcome_unknown`, `deadline`: see [LockstepNoLeader](#lockstepnoleader) and
-      #   [LockstepLeaderChanges](#lockstepleaderchanges).
+      # - `no_leader`, `outcome_unknown`, `deadline`: see [LockstepNoLeader](#lockstepnoleader),
+      #   [LockstepLeaderChanges](#lockstepleaderchanges), and
+      #   [Writes fail although all nodes run](#writes-fail-although-all-nodes-run).
       # - `overloaded`: send fewer requests at once, or give the nodes more CPUs, more memory or
       #   faster disks.
       # - `data_full`: see [LockstepDataNearLimit](#lockstepdatanearlimit).

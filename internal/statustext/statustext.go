@@ -18,6 +18,12 @@ const (
 	StallAdvice = LinkAdvice + ", and the followers' disks and memory"
 )
 
+// Stall returns a sentence, without its period, about a leader that commits nothing.
+func Stall(leader uint64, lasted time.Duration) string {
+	return fmt.Sprintf("the leader, node %d, has committed nothing for %v: %s", leader,
+		lasted.Round(100*time.Millisecond), StallAdvice)
+}
+
 // Cause returns the name of a cause in labels and JSON: "disk", "cpu" or "link". It returns
 // "unknown" for a cause that only a later release has.
 func Cause(c cluster.SlowCause) string {

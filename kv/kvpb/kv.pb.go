@@ -4250,7 +4250,7 @@ type StatusResponse struct {
 	// Set only by the leader.
 	Peers   []*PeerProgress `protobuf:"bytes,16,rep,name=peers,proto3" json:"peers,omitempty"`
 	Version string          `protobuf:"bytes,17,opt,name=version,proto3" json:"version,omitempty"`
-	// A leader is known and this node is caught up.
+	// A leader is known, and this node is caught up and can forward writes.
 	Ready  bool   `protobuf:"varint,18,opt,name=ready,proto3" json:"ready,omitempty"`
 	Epoch  uint64 `protobuf:"varint,19,opt,name=epoch,proto3" json:"epoch,omitempty"`
 	Leases uint64 `protobuf:"varint,20,opt,name=leases,proto3" json:"leases,omitempty"`
@@ -4277,7 +4277,12 @@ type StatusResponse struct {
 	// This node's evidence of wrong data directories. Any element needs an operator.
 	Contradictions []*Contradiction `protobuf:"bytes,31,rep,name=contradictions,proto3" json:"contradictions,omitempty"`
 	// The node's Raft library: etcd-raft or raft-core. Empty: an earlier release, with etcd-raft.
-	Engine        string `protobuf:"bytes,32,opt,name=engine,proto3" json:"engine,omitempty"`
+	Engine string `protobuf:"bytes,32,opt,name=engine,proto3" json:"engine,omitempty"`
+	// On a leader: for how long it has made no progress towards committing its entries. It is 0
+	// until that has lasted for six election timeouts, and in earlier releases.
+	StallNanos uint64 `protobuf:"varint,33,opt,name=stall_nanos,json=stallNanos,proto3" json:"stall_nanos,omitempty"`
+	// This node is not ready because it has no link on which it can forward writes to the leader.
+	CannotForward bool `protobuf:"varint,34,opt,name=cannot_forward,json=cannotForward,proto3" json:"cannot_forward,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4534,6 +4539,20 @@ func (x *StatusResponse) GetEngine() string {
 		return x.Engine
 	}
 	return ""
+}
+
+func (x *StatusResponse) GetStallNanos() uint64 {
+	if x != nil {
+		return x.StallNanos
+	}
+	return 0
+}
+
+func (x *StatusResponse) GetCannotForward() bool {
+	if x != nil {
+		return x.CannotForward
+	}
+	return false
 }
 
 // Contradiction is evidence that a data directory is not the one that the cluster relies on.
@@ -5737,7 +5756,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12!\n" +
 	"\fgrpc_address\x18\x03 \x01(\tR\vgrpcAddress\x12!\n" +
 	"\fhttp_address\x18\x04 \x01(\tR\vhttpAddress\"\x0f\n" +
-	"\rStatusRequest\"\xa7\b\n" +
+	"\rStatusRequest\"\xef\b\n" +
 	"\x0eStatusResponse\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\x04R\x04node\x12\x12\n" +
@@ -5775,7 +5794,10 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"slow_nodes\x18\x1d \x03(\v2\x18.lockstep.kv.v1.SlowNodeR\tslowNodes\x12\x18\n" +
 	"\awaiting\x18\x1e \x01(\tR\awaiting\x12E\n" +
 	"\x0econtradictions\x18\x1f \x03(\v2\x1d.lockstep.kv.v1.ContradictionR\x0econtradictions\x12\x16\n" +
-	"\x06engine\x18  \x01(\tR\x06engine\"g\n" +
+	"\x06engine\x18  \x01(\tR\x06engine\x12\x1f\n" +
+	"\vstall_nanos\x18! \x01(\x04R\n" +
+	"stallNanos\x12%\n" +
+	"\x0ecannot_forward\x18\" \x01(\bR\rcannotForward\"g\n" +
 	"\rContradiction\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04peer\x18\x02 \x01(\x04R\x04peer\x12\x14\n" +

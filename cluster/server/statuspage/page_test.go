@@ -116,6 +116,11 @@ func TestWhatAPageSaysFirst(t *testing.T) {
 			r.Waiting = "it is outdated: replace it"
 			r.Status.Contradictions = []cluster.Contradiction{{Kind: cluster.DivergedLogs, Peer: 2, Index: 7}}
 		}, "bad", "Node 1 reports a contradiction This node needs an operator: its log and that of node 2"},
+		"stall": {func(r *Reading) { r.Status.Peers, r.Status.StallNanos = nil, 4e9 }, "open",
+			"Warning: the leader, node 1, has committed nothing for 4s"},
+		"no forwarding": {func(r *Reading) {
+			r.Status.Role, r.Status.Peers, r.Status.CannotForward = cluster.Role{Leader: 2}, nil, true
+		}, "open", "forward writes to the leader: check the MTU"},
 		"disk": {func(r *Reading) { r.Status.Peers, r.Status.DiskLow = nil, true }, "open",
 			"Warning: the disk is nearly full."},
 		"data": {func(r *Reading) { r.Status.Peers, r.DataBytes = nil, 15<<29 }, "open",

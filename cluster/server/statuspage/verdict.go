@@ -3,6 +3,7 @@ package statuspage
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
@@ -83,6 +84,12 @@ func countSilent(nodes []memberRow) (n int) {
 }
 
 func (r *Reading) warnings(nodes []memberRow) (list []string) {
+	if s := &r.Status; s.StallNanos > 0 {
+		list = append(list, statustext.Stall(s.ID, time.Duration(s.StallNanos))+".")
+	}
+	if r.Status.CannotForward {
+		list = append(list, "this node can't forward writes to the leader: "+statustext.LinkAdvice+".")
+	}
 	voters, answering := 0, 0
 	for i := range nodes {
 		n := &nodes[i]

@@ -785,7 +785,8 @@ paths:
       description: |
         Use this for readiness probes, and between the nodes of a rolling restart. A node is ready if it is not
         stopping, has asked the leader what is committed within the last six election timeouts, and has applied all of
-        that. Without a quorum, no node is ready.
+        that. A follower that forwards writes also needs a working link for that to the leader. Without a quorum, no
+        node is ready.
       responses:
         "200":
           description: The node is ready.

@@ -37,6 +37,7 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis =
 		uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()
 	r.Waiting, r.SlowNodes = s.WaitReason(), service.SlowNodes(&st)
+	r.StallNanos, r.CannotForward = uint64(st.StallNanos), st.CannotForward
 	for _, c := range st.Contradictions {
 		r.Contradictions = append(r.Contradictions,
 			&kvpb.Contradiction{Kind: c.Kind.String(), Peer: c.Peer, Index: c.Index, Message: c.String()})

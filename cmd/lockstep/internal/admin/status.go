@@ -63,6 +63,10 @@ type nodeStatus struct {
 	Waiting string `json:"waiting,omitempty"`
 	// Contradictions is the node's evidence of wrong data directories.
 	Contradictions []*kvpb.Contradiction `json:"contradictions,omitempty"`
+	// StallSeconds is for how long the node, as the leader, has made no progress towards a commit.
+	StallSeconds float64 `json:"stall_seconds,omitempty"`
+	// CannotForward is set if the node is not ready because it can't forward writes to the leader.
+	CannotForward bool `json:"cannot_forward,omitempty"`
 
 	// slow and members are this node's view of the others, from which clusterStatus takes its own.
 	slow    []*kvpb.SlowNode
@@ -221,6 +225,7 @@ func (n *nodeStatus) fillFrom(s *kvpb.StatusResponse) {
 	n.Keys, n.Bytes, n.BytesMax, n.Sessions = s.GetKeys(), s.GetDataBytes(), s.GetDataBytesMax(), s.GetSessions()
 	n.Version, n.Engine, n.Warnings = s.GetVersion(), engine.Named(s.GetEngine()).Name, s.GetWarnings()
 	n.Waiting, n.slow, n.Contradictions = s.GetWaiting(), s.GetSlowNodes(), s.GetContradictions()
+	n.StallSeconds, n.CannotForward = float64(s.GetStallNanos())/1e9, s.GetCannotForward()
 	n.DataVersion, n.HistoryAdvice = s.GetDataVersion(), s.GetHistoryAdvice()
 	n.HistoryBytes, n.HistoryBytesMax = s.GetHistoryBytes(), s.GetHistoryBytesMax()
 	n.HistoryMinutes, n.HistoryComplete = s.GetHistoryMillis()/60_000, s.GetHistoryComplete()
@@ -268,7 +273,7 @@ func (s *clusterStatus) exitError() error {
 		return exit.New(exit.Failure, "a new cluster waits for all founding nodes: start them and open their "+
 			"peer ports; each node's log names those that it can't reach", "no leader is known")
 	case s.Leader == 0:
-		return exit.New(exit.Failure, "start more nodes: a majority is needed", "no leader is known")
+		return exit.New(exit.Failure, s.noLeaderAdvice(), "no leader is known")
 	}
 	return nil
 }
@@ -304,14 +309,15 @@ func (s clusterStatus) writeTable(w io.Writer) error {
 	return t.Flush()
 }
 
-// writeWarnings prints the nodes that are slow or being replaced, each warning once with the nodes
-// that report it, and then any advice on the limits of the MVCC history.
+// writeWarnings prints the nodes that are stalled, slow or being replaced, each warning once with
+// the nodes that report it, and then any advice on the limits of the MVCC history.
 func (s clusterStatus) writeWarnings(w io.Writer) {
 	if s.hasContradiction() {
 		// Other advice, such as to replace a node, could destroy the only copy of some writes.
 		s.writeContradictions(w)
 		return
 	}
+	s.writeStalls(w)
 	s.writeTrouble(w)
 	nodes := map[string][]string{}
 	for _, n := range s.Nodes {
@@ -346,7 +352,8 @@ LAG is the number of committed entries that a node has not applied yet. HISTORY 
 minutes of old revisions can be read: "all" if none has been compacted, and "?" if the node does
 not report it. ENGINE is the node's Raft library.
 
-Warnings below the table name each node that is slow, is being replaced, or waits to be replaced.
+Warnings below the table name a leader that commits nothing, and each node that can't forward
+writes, is slow, is being replaced, or waits to be replaced.
 
 The command exits with code 69 if no node responds, and with code 1 if no node knows a leader, the
 addresses in --endpoint belong to different clusters, or a node reports a contradiction: evidence
