@@ -16,6 +16,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
@@ -97,6 +98,14 @@ func (s *simulation) StartNode(place driver.Place, logFile string) (virtual.Proc
 		}
 	}()
 	return p, nil
+}
+
+// status returns that of a node's latest process, or the zero value before it serves.
+func (s *simulation) status(slot int) cluster.Status {
+	if h := s.machines[slot].process.Load().host.Load(); h != nil {
+		return h.Status()
+	}
+	return cluster.Status{}
 }
 
 // markAssertion marks a failed assertion in the log, and adds the time and the caller's node.

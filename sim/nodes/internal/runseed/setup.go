@@ -24,6 +24,7 @@ const (
 
 // setup is everything that a seed chooses, except the faults and the order of goroutines.
 type setup struct {
+	seed          uint64
 	nodes         int
 	config        host.Config // what all nodes have in common
 	transports    []string    // node n has the element n modulo the length
@@ -74,7 +75,7 @@ func drawPlan(seed uint64) *faults.Plan {
 func drawSetup(p *faults.Plan, without []string) *setup {
 	r := rand.New(rand.NewPCG(p.Seed, 2))
 	s := &setup{
-		nodes: p.Nodes, config: host.Default(), tls: r.IntN(4) == 0, access: r.IntN(2) == 0,
+		seed: p.Seed, nodes: p.Nodes, config: host.Default(), tls: r.IntN(4) == 0, access: r.IntN(2) == 0,
 		transports: pick(r, []string{"grpc"}, []string{"direct"}, []string{"grpc", "direct"}),
 		clients:    pick(r, 8, 8, 16), rate: pick(r, 10, 15, 30),
 		bufferBytes: pick(r, 16<<10, 128<<10, 1<<20),

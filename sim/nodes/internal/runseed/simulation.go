@@ -51,7 +51,7 @@ func newSimulation(s *setup) (*simulation, error) {
 	}
 	sim.clients = workloads.New(workloads.Cluster{
 		Network: sim.Network, Nodes: places, Config: s.config, Security: security, Logf: log.printf,
-		MarkFailure: log.markFailure,
+		Seed: s.seed, Status: sim.status, MarkFailure: log.markFailure,
 	}, s.workloads)
 	log.printf("%v; workloads %v", s, s.workloads)
 	if s.has("knobs") {

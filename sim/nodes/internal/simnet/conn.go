@@ -25,7 +25,7 @@ const (
 	keepalive = 15 * time.Second
 )
 
-// never is the time at which a segment arrives over a blocked link.
+// never is the time at which a segment arrives if its link drops it.
 var never = time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // segment is a piece of a stream, or its end if err is set.
@@ -43,6 +43,9 @@ type conn struct {
 	port     uint16
 	peer     *conn
 	accepted bool
+
+	blocked     bool      // see Network.Block
+	sentLargeAt time.Time // when this end last sent a segment of at least LargeBytes
 
 	incoming  []segment // their times of arrival never decrease
 	buffered  int       // the bytes of incoming
@@ -118,8 +121,9 @@ func (c *conn) link() network.Link {
 
 // condition returns that of the link over which c sends.
 func (c *conn) condition() network.Condition {
-	return network.Either(c.n.weather[c.link()],
-		network.Condition{BytesPerSecond: cmp.Or(c.machine.bytesPerSecond, c.peer.machine.bytesPerSecond)})
+	return network.Either(c.n.weather[c.link()], network.Condition{
+		Cut: c.blocked, BytesPerSecond: cmp.Or(c.machine.bytesPerSecond, c.peer.machine.bytesPerSecond),
+	})
 }
 
 // schedule sets the time of arrival of c.incoming[i].
@@ -131,7 +135,7 @@ func (c *conn) schedule(i int) {
 		c.busyUntil = leaves
 	}
 	switch s.due = leaves.Add(latency(link)); {
-	case isBlocked(link):
+	case isBlocked(link), link.PacketBytesMax > 0 && len(s.data) > link.PacketBytesMax:
 		s.due = never
 	case s.err != nil:
 		s.due = s.due.Add(link.CloseDelay)
@@ -167,6 +171,9 @@ func (c *conn) send(s segment) {
 	if len(s.data) > 0 && to.buffered == c.n.bufferBytes {
 		to.filledAt = time.Now()
 	}
+	if len(s.data) >= LargeBytes {
+		c.sentLargeAt = time.Now()
+	}
 	due := to.incoming[len(to.incoming)-1].due
 	var head [10]byte
 	binary.BigEndian.PutUint64(head[:], uint64(due.UnixNano()))
@@ -180,12 +187,12 @@ func (c *conn) send(s segment) {
 	c.reader.wakeAt(c.timeout())
 }
 
-// timeout returns when the connection fails because its bytes stay unacknowledged: the link is
-// blocked, or the other end's buffer is full and is not read.
+// timeout returns when the connection fails because its bytes stay unacknowledged: the link drops
+// them, or the other end's buffer is full and is not read.
 func (c *conn) timeout() time.Time {
 	switch sent := c.peer.incoming; {
 	case c.userTimeout == 0 || len(sent) == 0:
-	case sent[len(sent)-1].due == never:
+	case c.peer.isStuck():
 		return sent[slices.IndexFunc(sent, func(s segment) bool { return s.due == never })].sent.Add(c.userTimeout)
 	case c.peer.buffered == c.n.bufferBytes:
 		return latest(c.peer.filledAt, sent[0].due).Add(c.userTimeout)
@@ -215,8 +222,16 @@ func (c *conn) forget() {
 	c.send(segment{sent: time.Now().Add(keepalive), err: syscall.ECONNRESET})
 }
 
+// isStuck reports whether the stream to c has a segment that can't arrive.
+func (c *conn) isStuck() bool {
+	return len(c.incoming) > 0 && c.incoming[len(c.incoming)-1].due == never
+}
+
 // provokeReset makes the other end, which no longer knows the connection, answer with a reset.
 func (c *conn) provokeReset() {
+	if link := c.peer.condition(); link.PacketBytesMax > 0 && !isBlocked(link) && c.isStuck() {
+		c.peer.dropUndelivered() // a reset is small, and does not wait for the stream
+	}
 	last := len(c.incoming) - 1
 	if last >= 0 && c.incoming[last].sent.After(time.Now()) {
 		c.incoming, last = c.incoming[:last], last-1

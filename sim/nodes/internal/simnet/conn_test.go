@@ -83,3 +83,34 @@ func TestDeadlinesAndCloseEndABlockedRead(t *testing.T) {
 		require.ErrorIs(t, err, net.ErrClosed)
 	})
 }
+
+func TestAStreamSticksAtItsFirstLargeSegment(t *testing.T) {
+	withPair(t, func(t *testing.T, n *Network, a, b *conn) {
+		began := time.Now()
+		n.Set(network.Weather{forward: {PacketBytesMax: 5}})
+		a.SetUserTimeout(5 * time.Second)
+		for _, text := range []string{"small", "too large", "later"} {
+			a.Write([]byte(text))
+		}
+		_, err := a.Read(make([]byte, 1))
+		require.ErrorIs(t, err, syscall.ETIMEDOUT)
+		require.InDelta(t, 5, time.Since(began).Seconds(), 0.1)
+		got, err := io.ReadAll(b)
+		require.ErrorIs(t, err, syscall.ECONNRESET)
+		require.Equal(t, "small", string(got))
+	})
+}
+
+func TestBlockSelectsConnectionsByTheirTraffic(t *testing.T) {
+	for size, want := range map[int]error{1: nil, LargeBytes: syscall.ECONNRESET} {
+		withPair(t, func(t *testing.T, n *Network, a, b *conn) {
+			n.bufferBytes, b.accepted = LargeBytes, true
+			a.Write(make([]byte, size))
+			n.Block(forward, time.Now())
+			time.AfterFunc(time.Second, n.Unblock)
+			b.Write([]byte("?"))
+			_, err := a.Read(make([]byte, 1))
+			require.ErrorIs(t, err, want)
+		})
+	}
+}

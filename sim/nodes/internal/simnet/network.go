@@ -8,8 +8,9 @@
 // A direction of a connection is a queue of segments, each with the time at which it arrives. No
 // goroutine moves them: a reader sleeps until the first one is due. When a link's condition
 // changes, the segments that have not arrived get new times. So a cut loses nothing, as with TCP's
-// retransmissions, and a lost packet only delays what follows it. Buffers are bounded, and a read
-// may return any part of what has arrived.
+// retransmissions, and a lost packet only delays what follows it. Under a limit on the size of
+// packets, a stream sticks at its first larger segment. Buffers are bounded, and a read may return
+// any part of what has arrived.
 package simnet
 
 import (
@@ -47,7 +48,9 @@ type Network struct {
 	conns     []*conn // those that are open, in the order of their creation
 	killed    []*conn // those of killed processes, until their machines reboot
 	weather   network.Weather
-	breaking  bool // see BreakConnections
+	blocked   []network.Link  // see Block
+	balancers []func() string // by port, from 1
+	breaking  bool            // see BreakConnections
 	lastPort  uint16
 	wire      *xxhash.Digest
 }
@@ -201,6 +204,7 @@ func (n *Network) dial(ctx context.Context, d *net.Dialer, address string) (net.
 	if err != nil {
 		return nil, opError("dial", err)
 	}
+	to = n.backend(to)
 	if d.Timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, d.Timeout)
@@ -228,6 +232,9 @@ func (n *Network) conditions(to netip.AddrPort) network.Condition {
 		return network.Condition{Cut: true}
 	}
 	link := network.Link{From: from.Node, To: int(to.Addr().As4()[3])}
+	if slices.Contains(n.blocked, link) {
+		return network.Condition{Cut: true}
+	}
 	return network.Either(n.weather[link], n.weather[link.Back()])
 }
 

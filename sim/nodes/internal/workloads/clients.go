@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
@@ -77,14 +78,16 @@ var all = []workload{
 	{"certificates", 50, false, (*Clients).runCertificates},
 }
 
-// conditions are applied in runseed/conditions.go. They are workloads so that shrinking can drop
-// them. Each seed draws some, also that of a saved plan:
+// conditions are mostly applied in runseed/conditions.go. They are workloads so that shrinking can
+// drop them. Each seed draws some, also that of a saved plan:
 //
 //   - slow-steps: each use of a channel or mutex takes up to 4 µs, so timers fire during work.
 //   - slow-loops: during the faults, event loops sleep within a turn, for up to 2.5 s.
 //   - short-timeouts: servers time out after 200 to 700 ms, before their clients do.
 //   - bursts: four clients on each connection send their operations together.
 //   - knobs: internal limits are lowered, so small states run the code for large ones.
+//   - silence, partial-fault: Close checks progress under a further fault; see the files of these
+//     names.
 //
 // The workload coordination expects timely answers, so it never meets slow-loops or short-timeouts.
 var conditions = []workload{
@@ -93,6 +96,8 @@ var conditions = []workload{
 	{"short-timeouts", 50, true, nil},
 	{"bursts", 50, false, nil},
 	{"knobs", 50, false, nil},
+	{"silence", 50, false, nil},
+	{"partial-fault", 40, false, nil},
 }
 
 // Draw returns the names of random workloads for a cluster with or without TLS and an access list.
@@ -123,11 +128,14 @@ func Names() (names []string) {
 
 // Cluster is what the clients know about the simulation.
 type Cluster struct {
+	Seed     uint64
 	Network  *simnet.Network
 	Nodes    []driver.Place
 	Config   host.Config // what all nodes have in common
 	Security *Security
 	Logf     func(format string, args ...any)
+	// Status returns that of a node's latest process, or the zero value before it serves.
+	Status func(node int) cluster.Status
 	// MarkFailure marks the moment of a violation in the log, and returns its message.
 	MarkFailure func(at time.Time, check, text string) string
 }
@@ -208,6 +216,14 @@ func (c *Clients) Close() []string {
 	if c.Has("crowd") && rand.N(2) == 0 {
 		c.checkWaitersAreServed()
 	}
+	leave := enter(c.newProcess(false))
+	if c.Has("silence") {
+		c.checkSilence(rand.New(rand.NewPCG(c.Seed, 5)))
+	}
+	if c.Has("partial-fault") {
+		c.checkPartialFault(rand.New(rand.NewPCG(c.Seed, 6)))
+	}
+	leave()
 	for _, v := range c.changes.verify() {
 		c.failAt(v.at, "changes", v.text)
 	}

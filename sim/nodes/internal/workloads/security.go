@@ -98,7 +98,8 @@ func certificateFile(slot int) string { return fmt.Sprintf("node-%d.pem", slot) 
 
 // issue writes a new certificate and its key for the node at a slot. The caller holds mu.
 func (s *Security) issue(slot int) error {
-	issued, err := s.authority.Node(s.cluster, s.ids[slot], []string{simnet.NodeIP(slot).String()}, validity)
+	hosts := []string{simnet.NodeIP(slot).String(), simnet.BalancerIP.String()}
+	issued, err := s.authority.Node(s.cluster, s.ids[slot], hosts, validity)
 	if err != nil {
 		return err
 	}

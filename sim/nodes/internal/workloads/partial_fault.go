@@ -1,0 +1,241 @@
+package workloads
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/network"
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/recipes"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
+)
+
+const (
+	partialCheck  = "partial-fault"
+	partialPrefix = ownPrefix + "partial/"
+	// A node or a client may fail for userTimeout plus outageElections election timeouts in all.
+	// The first is how long the transport takes to give up a silent connection. The second allows
+	// for a resignation, an election, and a change of readiness, of about six each.
+	userTimeout     = 5 * time.Second
+	outageElections = 20
+	// lockTTL is the default, with which a holder must keep its lock.
+	lockTTL = 10 * time.Second
+)
+
+// The partial faults. Each affects only the links between one node and its peers.
+const (
+	cutOff       = "is cut off from its peers"
+	wrongMTU     = "loses large packets"
+	lostAppends  = "loses its append connections"
+	lostForwards = "loses its forwarding connection"
+)
+
+// The ways in which a Go client knows the cluster.
+const (
+	allAddresses  = "all addresses"
+	oneAddress    = "the faulty node's address"
+	readyBalancer = "a balancer with readiness checks"
+	plainBalancer = "a round-robin balancer"
+)
+
+// checkPartialFault gives one node a fault that lasts until the check is over. The other nodes are
+// a healthy quorum, so they must serve. The faulty node must serve or be unready. Go clients, which
+// begin at that node, must be served and keep their locks.
+func (c *Clients) checkPartialFault(r *rand.Rand) {
+	leader := c.awaitLeader(partialCheck)
+	fault, follower := draw(r, cutOff, wrongMTU, lostAppends, lostForwards), c.followerOf(r, leader)
+	faulty := draw(r, leader, follower)
+	if fault == lostForwards {
+		faulty = follower
+	}
+	routes := []string{draw(r, allAddresses, oneAddress)}
+	// A client can't follow a redirect through a balancer.
+	if c.Config.Server.Writes != "redirect" && c.Config.Server.FollowerReads {
+		routes = append(routes, draw(r, readyBalancer, plainBalancer))
+	}
+	large := strings.Repeat("p", simnet.LargeBytes)
+	value := draw(r, "p", large)
+
+	var probes []func()
+	for i, route := range routes {
+		g, name := c.openGoThrough(route, faulty), fmt.Sprint(partialPrefix, "client-", i)
+		defer g.Close()
+		var lock recipes.Held
+		if !c.eventually(partialCheck, "a client with "+route+" gets no lock", func(ctx context.Context) (err error) {
+			lock, err = recipes.Lock(ctx, g, name, recipes.Options{TTL: lockTTL})
+			return err
+		}) {
+			return
+		}
+		probes = append(probes, func() {
+			who := fmt.Sprintf("n%d %s, and a Go client with %s", faulty, fault, route)
+			if c.probe(who, func(ctx context.Context) error {
+				if _, err := g.Put(ctx, []byte(name), []byte(value)); err != nil {
+					return err
+				}
+				_, err := g.Get(ctx, []byte(name))
+				return err
+			}) && lock.Err() != nil {
+				c.failf(partialCheck, "%s has lost its lock: %v", who, lock.Err())
+			}
+		})
+	}
+	kv := c.open(wayHTTP, Admin)
+	defer kv.Close()
+	serve := func(ctx context.Context, node int, value string) error {
+		key := fmt.Sprint(partialPrefix, "node-", node)
+		if _, err := kv.Do(ctx, put(key, value), node); err != nil {
+			return err
+		}
+		_, err := kv.Do(ctx, get(key), node)
+		return err
+	}
+	for node := 1; node <= len(c.Nodes); node++ {
+		probes = append(probes, func() {
+			who, next := fmt.Sprintf("n%d %s, and the healthy n%d", faulty, fault, node), large
+			if node == faulty {
+				who = fmt.Sprintf("n%d %s, reports that it is ready, and", faulty, fault)
+			}
+			c.probe(who, func(ctx context.Context) error {
+				if node == faulty && !c.Status(node).Ready {
+					return nil
+				}
+				defer func() { next = value }()
+				return serve(ctx, node, next)
+			})
+		})
+	}
+
+	// The fault begins at any moment between two keep-alives. A large write before it marks the
+	// connections that carry appends and forwarded writes. etcd's API never redirects.
+	time.Sleep(time.Duration(r.Int64N(int64(lockTTL / 3))))
+	marked, etcd := time.Now(), c.open(wayEtcd, Admin)
+	defer etcd.Close()
+	c.eventually(partialCheck, "a large write fails", func(ctx context.Context) error {
+		_, err := etcd.Do(ctx, put(partialPrefix+"mark", large), faulty)
+		return err
+	})
+	c.Logf("partial fault: n%d %s; n%d leads; Go clients have %q; values have %d bytes",
+		faulty, fault, leader, routes, len(value))
+	weather := network.Weather{}
+	for _, l := range c.linksFrom(faulty) {
+		switch {
+		case fault == cutOff:
+			weather.Both(l.From, l.To, network.Condition{Cut: true})
+		case fault == wrongMTU:
+			weather.Both(l.From, l.To, network.Condition{PacketBytesMax: 1200})
+		case fault == lostAppends && faulty != leader:
+			c.Network.Block(l.Back(), marked)
+		default:
+			c.Network.Block(l, marked)
+		}
+	}
+	_ = c.Network.Set(weather) // it never fails
+	var probing sync.WaitGroup
+	for _, probe := range probes {
+		probing.Go(probe)
+	}
+	probing.Wait()
+	c.Logf("partial fault: the check is over")
+	_ = c.Network.Set(nil)
+	c.Network.Unblock()
+}
+
+// probe repeats try until it succeeds after lockTTL has passed. It records a violation, and returns
+// false, if the failed attempts and the pauses after them take too long in all.
+func (c *Clients) probe(who string, try func(context.Context) error) bool {
+	bound, outage := userTimeout+c.elections(outageElections), time.Duration(0)
+	for end := time.Now().Add(lockTTL); ; {
+		began := time.Now()
+		ctx, cancel := c.call(context.Background())
+		err := try(ctx)
+		cancel()
+		if err == nil && time.Now().After(end) {
+			return true
+		}
+		time.Sleep(time.Second + rand.N(time.Second))
+		if err != nil {
+			outage += time.Since(began)
+		}
+		if outage > bound {
+			c.failf(partialCheck, "%s has not served or been served for %v: %v", who, bound, err)
+			return false
+		}
+	}
+}
+
+// openGoThrough returns a Go client whose first connection goes to the given node.
+func (c *Clients) openGoThrough(route string, first int) *client.Client {
+	all := c.addresses(Admin)
+	config := client.Config{TLS: all[0].TLS, Token: all[0].Token}
+	var turn atomic.Int64
+	nextNode := func() int { return 1 + (first-1+int(turn.Add(1)-1))%len(all) }
+	switch route {
+	case allAddresses:
+		for range all {
+			config.Addresses = append(config.Addresses, all[nextNode()-1].GRPC)
+		}
+	case oneAddress:
+		config.Addresses = []string{all[first-1].GRPC}
+	default:
+		balancer := c.Network.NewBalancer(func() string {
+			node := nextNode()
+			for i := 1; route == readyBalancer && i < len(all) && !c.Status(node).Ready; i++ {
+				node = nextNode()
+			}
+			return all[node-1].GRPC
+		})
+		config.Addresses, config.Resolve = []string{balancer}, func(string) string { return balancer }
+	}
+	g, err := client.New(config)
+	if err != nil {
+		panic(err) // only for a malformed address
+	}
+	return g
+}
+
+// awaitLeader waits until all nodes are ready, and returns the one that leads.
+func (c *Clients) awaitLeader(check string) int {
+	leader := 1
+	c.eventually(check, "the cluster is not healthy", func(context.Context) error {
+		err := errors.New("no node leads")
+		for node := 1; node <= len(c.Nodes); node++ {
+			s := c.Status(node)
+			if !s.Ready {
+				return fmt.Errorf("node %d is not ready", node)
+			}
+			if s.Role.Leader == s.ID {
+				leader, err = node, nil
+			}
+		}
+		return err
+	})
+	return leader
+}
+
+// followerOf returns a random node other than the leader.
+func (c *Clients) followerOf(r *rand.Rand, leader int) int { return draw(r, c.linksFrom(leader)...).To }
+
+// linksFrom returns the links from a node to its peers.
+func (c *Clients) linksFrom(node int) (links []network.Link) {
+	for peer := 1; peer <= len(c.Nodes); peer++ {
+		if peer != node {
+			links = append(links, network.Link{From: node, To: peer})
+		}
+	}
+	return links
+}
+
+// elections returns the length of count election timeouts.
+func (c *Clients) elections(count int) time.Duration {
+	return time.Duration(c.Config.Raft.Tick) * time.Duration(count*c.Config.Raft.ElectionTicks)
+}
+
+// draw is pick with the seed's own random numbers, so that shrinking does not change its result.
+func draw[T any](r *rand.Rand, of ...T) T { return of[r.IntN(len(of))] }
