@@ -20,7 +20,8 @@ type Config struct {
 	// Addresses are the gRPC addresses of 1 to 64 nodes, each as host:port. The port may be omitted
 	// if it is 9081. One reachable node is enough, since it reports the others' addresses. More
 	// addresses let the client start while some nodes are down. The first address is tried first.
-	// Names are resolved again when a connection breaks.
+	// Names are resolved again when a connection breaks. An address may also be that of a load
+	// balancer, or a name for all nodes.
 	Addresses []string
 	// Resolve, when set, translates an address that the cluster reports (a node's configured gRPC
 	// address) into the address to dial. Use it when the client knows the nodes by other names than

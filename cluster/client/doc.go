@@ -44,6 +44,12 @@
 // The client connects directly to the nodes that the cluster reports, and ignores HTTPS_PROXY. To
 // keep it on a load balancer, let Config.Resolve always return that address.
 //
+// An address may lead to several nodes, as a load balancer's does, or a name with several IP
+// addresses. If a node there refuses for lack of a leader, or attempts have failed for a second, the
+// client opens trial connections to the address, with pauses that grow to 8 s. It moves once one
+// reaches another node that knows a leader. Calls in progress finish on the old connection, and
+// watches resume on the new one. The option [Node] names an address, so its calls move too.
+//
 // It leaves a follower that the cluster reports as slow. If over 1% of its calls are unusually
 // slow, it sends the same read to two nodes, and moves if the other is repeatedly much faster. A
 // move never makes an outcome unknown, and a watch misses no change.
@@ -69,6 +75,7 @@
 //	call.go, answer.go, traffic.go   the retry loop, and how a failure or silence is classified
 //	pipeline*.go, unary.go           the two ways to send an operation
 //	node.go, discovery.go, resolver.go, tls.go   connections, and finding the leader
+//	redial.go, channel.go            moving to another node at the same address
 //	lease_*.go                       keep-alives, and listing leases
 //	simulated.go                     what differs when package simtest runs the client
 package client

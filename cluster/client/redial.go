@@ -80,10 +80,13 @@ func (c *Client) tryConnection(number int, current *channel) {
 	ctx, cancel := context.WithTimeout(c.context, max(connectMin, c.config.ConnectTimeout))
 	defer cancel()
 	responded := make(chan *kvpb.MembersResponse, 1)
+	// The address may be that of a single node, so the client needs the others'. It does not while it
+	// is still connecting: on a slow link it would only lose time on addresses that it can't reach.
+	learn := n.verified.Load()
 	c.running.Go(func() {
 		r, err := kvpb.NewClusterClient(current).Members(ctx, &kvpb.MembersRequest{})
-		if err == nil && current.replaced.Err() == nil {
-			c.learnMembers(number, r) // the address may be that of a single node
+		if err == nil && learn && current.replaced.Err() == nil {
+			c.learnMembers(number, r)
 		}
 		responded <- r
 	})
