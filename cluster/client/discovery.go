@@ -83,7 +83,7 @@ func (c *Client) askForMembers(number int) {
 	}
 }
 
-// learnMembers adds the addresses in a node's response, and passes the response to the retry policy.
+// learnMembers adds the addresses in a node's response, and passes that to the retry policy.
 func (c *Client) learnMembers(number int, r *kvpb.MembersResponse) {
 	if !c.recordMembers(number, r) {
 		return // regular calls will notice that the node is foreign

@@ -45,10 +45,11 @@
 // keep it on a load balancer, let Config.Resolve always return that address.
 //
 // An address may lead to several nodes, as a load balancer's does, or a name with several IP
-// addresses. If a node there refuses for lack of a leader, or attempts have failed for a second, the
-// client opens trial connections to the address, with pauses that grow to 8 s. It moves once one
-// reaches another node that knows a leader. Calls in progress finish on the old connection, and
-// watches resume on the new one. The option [Node] names an address, so its calls move too.
+// addresses. If a node there refuses for lack of a leader, or attempts have failed for a second,
+// the client opens trial connections to the address, with pauses that grow to 8 s. It moves once
+// one reaches another node that knows a leader. Calls in progress finish on the old connection, and
+// watches resume on the new one. The option [Node] names an address, so its calls move too. An
+// address that a single member advertises needs no trial connections.
 //
 // It leaves a follower that the cluster reports as slow. If over 1% of its calls are unusually
 // slow, it sends the same read to two nodes, and moves if the other is repeatedly much faster. A

@@ -136,7 +136,7 @@ func (c *Client) recordMembers(number int, r *kvpb.MembersResponse) bool {
 	// Until a named address has responded, there is nothing to compare another address with.
 	compared := number < c.named || len(c.policy.Instances()) > 0
 	n := c.nodes[number]
-	n.member = r.Node
+	n.member, n.direct = r.Node, c.isDirect(n, r)
 	n.verified.Store(compared && !foreign && len(r.Members) > 0)
 	return !foreign
 }

@@ -63,10 +63,11 @@ type node struct {
 	verified     atomic.Bool
 	member       uint64        // its id, as it last reported it; Client.mu guards it
 	verification *verification // nil unless one is in progress; Client.mu guards it
-	// redialing is true while a call of Client.redial is scheduled. trialDone is closed when the last
-	// trial connection is decided, and nil before the first. Client.mu guards both.
-	redialing bool
-	trialDone chan struct{}
+	// redialing is true while a call of Client.redial is scheduled. trialDone is closed when the
+	// last trial connection is decided, and nil before the first. direct is the last result of
+	// Client.isDirect. Client.mu guards all three.
+	redialing, direct bool
+	trialDone         chan struct{}
 
 	mu     sync.Mutex
 	stream *stream // nil before the first operation and after a failure

@@ -28,8 +28,8 @@ func (c *Client) reportFailure(number int, reason Reason) {
 	c.redial(number)
 }
 
-// reportLeaderless records that a node has named no leader in a successful call. A caller that polls
-// until there is a leader has no failed attempt, and would otherwise stay with that node.
+// reportLeaderless records that a node has named no leader in a successful call. A caller that
+// polls until there is a leader has no failed attempt, and would otherwise stay with that node.
 func (c *Client) reportLeaderless(n *node) {
 	c.mu.Lock()
 	number := c.numbers[n.address]
@@ -37,13 +37,26 @@ func (c *Client) reportLeaderless(n *node) {
 	c.reportFailure(number, policy.ReasonNone)
 }
 
+// isDirect reports whether trial connections to a node's address are useless, because that node
+// alone advertises it, and the client has addresses for the other members. r is the node's
+// response. The caller holds c.mu.
+func (c *Client) isDirect(n *node, r *kvpb.MembersResponse) bool {
+	for _, m := range r.Members {
+		advertises := m.GrpcAddress != "" && c.resolve(m.GrpcAddress) == n.address
+		if advertises != (m.Node == r.Node) {
+			return false
+		}
+	}
+	return len(r.Members) > 1 && len(c.nodes) >= len(r.Members)
+}
+
 // redial opens trial connections to the address of a node in the background, for as long as the
 // policy asks for them. It follows each failure. The caller holds c.mu.
 func (c *Client) redial(number int) {
-	if c.config.process != nil {
-		return // the simulator has one node at each address
-	}
 	n := c.nodes[number]
+	if n.direct || c.config.process != nil {
+		return // the address leads to one node, as all do in the simulator
+	}
 	dial, again := c.policy.Redial(c.now(), c.random(), number)
 	if dial {
 		current, done := n.channel.Load(), make(chan struct{})
@@ -80,8 +93,8 @@ func (c *Client) tryConnection(number int, current *channel) {
 	ctx, cancel := context.WithTimeout(c.context, max(connectMin, c.config.ConnectTimeout))
 	defer cancel()
 	responded := make(chan *kvpb.MembersResponse, 1)
-	// The address may be that of a single node, so the client needs the others'. It does not while it
-	// is still connecting: on a slow link it would only lose time on addresses that it can't reach.
+	// The address may be that of a single node, so the client needs the others'. It does not while
+	// it is connecting: on a slow link it would only lose time on addresses that it can't reach.
 	learn := n.verified.Load()
 	c.running.Go(func() {
 		r, err := kvpb.NewClusterClient(current).Members(ctx, &kvpb.MembersRequest{})

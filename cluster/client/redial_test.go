@@ -88,7 +88,8 @@ func TestAWriteInProgressFinishesOnTheOldConnection(t *testing.T) {
 
 		release()
 		require.NoError(t, <-put)
-		require.Eventually(t, func() bool { return old.GetState() == connectivity.Shutdown }, patience, time.Millisecond)
+		isClosed := func() bool { return old.GetState() == connectivity.Shutdown }
+		require.Eventually(t, isClosed, patience, time.Millisecond)
 	})
 }
 
@@ -103,6 +104,20 @@ func TestALeaseOutlastsANodeThatIgnoresKeepAlives(t *testing.T) {
 	require.Eventually(t, func() bool { return f.keepAlives.renewals()[lease.ID()] > 0 || lease.Err() != nil },
 		patience, time.Millisecond)
 	require.NoError(t, lease.Err())
+}
+
+func TestTheAddressOfASingleNodeGetsNoTrialConnection(t *testing.T) {
+	t.Parallel()
+	f := newFakeCluster(t, 3)
+	f.failWrites(3, noLeader)
+	c := connect(t, f, func(c *Config) { c.AttemptsMax, c.AttemptTimeout, c.ConnectTimeout = 6, patience, patience })
+	_, err := c.Put(within(t, patience), []byte("k"), nil)
+	requireRefused(t, err, policy.ReasonNoLeader)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, n := range c.nodes {
+		require.Nil(t, n.trialDone, n.address)
+	}
 }
 
 func TestMovingDoesNotFailTheCallsOfASlowCluster(t *testing.T) {

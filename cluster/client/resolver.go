@@ -29,8 +29,8 @@ type lookupHost func(ctx context.Context, host string) ([]string, error)
 // would know none of them.
 type resolverBuilder struct {
 	host lookupHost
-	// after is the IP address and port that an earlier channel has dialed last, or nil. The addresses
-	// are then tried in order from the next one on, so that successive channels reach all nodes.
+	// after is the IP address and port that an earlier channel has dialed last, or nil. The
+	// addresses are then tried from the next one on, so that successive channels reach all nodes.
 	after *string
 }
 

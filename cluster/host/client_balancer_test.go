@@ -168,7 +168,7 @@ func TestANewClientLeavesANodeThatWaitsToBeAdded(t *testing.T) {
 }
 
 func TestAnElectionCausesNoStormOfConnections(t *testing.T) {
-	g := newGroup(t, 3, func(c *Config) { c.Raft.ElectionTicks = 20 }).start() // 500 ms, the default
+	g := newGroup(t, 3, func(c *Config) { c.Raft.ElectionTicks = 20 }).start() // the default 500 ms
 	old := g.leader()
 	b := newBalancer(t, g.members...)
 	const clients = 12

@@ -3,10 +3,10 @@ package policy
 import "github.com/lockstepdb/lockstep/kv/kvpb"
 
 // This file holds how a client leaves a node at an address that leads to several, such as that of a
-// load balancer. The client can't know which addresses do. So while attempts at an address fail, it
-// opens trial connections to it, and moves only if one reaches a better node. Closing the
-// connection and dialing again would be simpler, but would make the outcomes of its writes unknown,
-// and would never let a slow link finish its handshake.
+// load balancer. While attempts at an address fail, the client opens trial connections to it, and
+// moves only if one reaches a better node. Closing the connection and dialing again would be
+// simpler, but would make the outcomes of its writes unknown, and would never let a slow link
+// finish its handshake.
 
 const (
 	// failingNanos is how long attempts at an address must have failed before the client dials it
@@ -15,8 +15,8 @@ const (
 	// failureHoldNanos is how long a failure counts. A later one begins a new series.
 	failureHoldNanos = 2_000_000_000
 	// redialPauseNanos bounds the pause after the first trial connection to an address. The bound
-	// doubles with each further one, at most redialDoublings times, until the client has opened none
-	// for redialResetNanos.
+	// doubles with each further one, at most redialDoublings times, until the client has opened
+	// none for redialResetNanos.
 	redialPauseNanos = 250_000_000
 	redialDoublings  = 5
 	redialResetNanos = 20_000_000_000
@@ -73,7 +73,7 @@ func (c *Client) hasMovedSince(op *Operation) bool { return op.sentAt < c.redial
 // the members on that connection and on the current one, and pass the responses to Redialed.
 //
 // Call Redial after each attempt that has failed, and then every few milliseconds for as long as
-// `again` is true: until an operation of the same kind succeeds at any node, or none fails any more.
+// `again` is true: until an operation of the same kind succeeds at any node, or the failures end.
 func (c *Client) Redial(now int64, random uint64, node int) (dial, again bool) {
 	r := &c.redials[node]
 	if !r.due || now >= r.failingUntil || c.done[r.kind] != r.done || c.closed {
