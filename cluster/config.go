@@ -32,6 +32,9 @@ type Config struct {
 	// ReadRetryTicks is the time after which an unanswered ReadIndex round is retried with a new
 	// context; default 4. A late response to the earlier round is still used.
 	ReadRetryTicks int
+	// ProgressNanos is the interval at which the driver delivers EventLinkProgress, or 0. A stalled
+	// leader waits for several of them, however short the election timeout is.
+	ProgressNanos int64
 
 	// EntryBytesMax and EntryCommandsMax bound the size and the number of the commands that are
 	// batched into one log entry; defaults 1 MiB + 64 KiB and 4,096. A single larger command gets

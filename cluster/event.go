@@ -89,6 +89,9 @@ const (
 	// peer is down, if the event's field Failed is set, and otherwise that it is up. It is
 	// optional: a link counts as up until it is reported.
 	EventForwardLink
+	// EventAppendLink (Peer, Failed) is like EventForwardLink for the link that carries appends and
+	// their responses.
+	EventAppendLink
 )
 
 // Event is an input to Node.Step. Its Kind determines which other fields are used.

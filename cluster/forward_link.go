@@ -13,18 +13,6 @@ type forwardLinks struct {
 	downTicks uint64
 }
 
-// set handles EventForwardLink.
-func (f *forwardLinks) set(peer uint64, down bool) {
-	switch {
-	case !down:
-		delete(f.down, peer)
-	case f.down == nil:
-		f.down = map[uint64]bool{peer: true}
-	default:
-		f.down[peer] = true
-	}
-}
-
 // onTick counts a tick. leader is the node's leader, or 0.
 func (f *forwardLinks) onTick(leader uint64) {
 	if f.down[leader] {
@@ -34,8 +22,8 @@ func (f *forwardLinks) onTick(leader uint64) {
 	}
 }
 
-// cannotForward returns Status.CannotForward.
-func (n *Node) cannotForward() bool {
+// CannotForward returns Status.CannotForward, without the cost of a Status.
+func (n *Node) CannotForward() bool {
 	f := &n.forwardLinks
 	return f.down[n.role.Leader] && f.downTicks >= forwardDownElections*uint64(n.config.ElectionTicks)
 }

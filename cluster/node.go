@@ -105,6 +105,7 @@ func New(c Config, r Recovered) (*Node, error) {
 	n.applies.term, n.applies.ackedIndex = r.Snapshot.Term, r.Snapshot.Index
 	n.proposals.next = 1
 	n.memberMemory = map[uint64]uint64{c.ID: c.MemoryBytes}
+	n.forwardLinks.down, n.stall.appendLinkDown = map[uint64]bool{}, map[uint64]bool{}
 	n.leaderLease.restartHoldOff = c.LeaseReads && r.Restarted
 	n.leaderLease.driftMax = c.LeaseDriftNanos
 	n.role = Role{Term: n.term}
@@ -221,7 +222,9 @@ func (n *Node) handle(e *Event) {
 	case EventLinkProgress:
 		n.stall.onLinkProgress(e.Peer, n.clock.ticks)
 	case EventForwardLink:
-		n.forwardLinks.set(e.Peer, e.Failed)
+		n.forwardLinks.down[e.Peer] = e.Failed
+	case EventAppendLink:
+		n.stall.appendLinkDown[e.Peer] = e.Failed
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}
@@ -316,7 +319,7 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 		}
 		n.acks.requestLogCheck(m)
 		n.reportMemory(m)
-		n.reportSlowWrite(m)
+		n.reportUnfit(m)
 	}
 	n.assertMaySend(m)
 	n.effects.Messages = append(n.effects.Messages, m)

@@ -93,7 +93,10 @@ func (n *Node) isReady() bool {
 	if n.role.State == Leader {
 		return n.commit-n.machine.Applied() <= uint64(n.knobs.ReadyLagEntries.Or(readyLagMax))
 	}
-	if own, _ := n.members.Find(n.config.ID); own.isUnfinishedSuccessor() || n.cannotForward() {
+	if own, _ := n.members.Find(n.config.ID); own.isUnfinishedSuccessor() {
+		return false
+	}
+	if n.CannotForward() {
 		return false
 	}
 	r := &n.readiness

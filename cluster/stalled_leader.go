@@ -27,10 +27,15 @@ const (
 	stallElections = 6
 	// patienceDoublingsMax bounds the patience, at 51 minutes with the default timings.
 	patienceDoublingsMax = 10
-	// A resignation has helped once a leader has stayed for helpedPatienceFactor times the patience.
+	// A resignation has helped once a leader has stayed for this many times the patience.
 	helpedPatienceFactor = 4
+	// patienceReportsMin is the least patience, in intervals of Config.ProgressNanos.
+	patienceReportsMin = 4
 	// responseElections is for how many election timeouts a heartbeat response counts.
 	responseElections = 2
+	// After failedSnapshotsMax failures in a row, bytes that reach a voter are no progress: a
+	// transfer may get equally far each time.
+	failedSnapshotsMax = 3
 )
 
 // stallDetector decides when a leader resigns because nothing commits. Times are in ticks.
@@ -40,6 +45,7 @@ type stallDetector struct {
 	// progressAt is when a quorum last made progress, or had nothing to do. neededAt is when the
 	// other voters last could not have replaced this leader.
 	progressAt, neededAt uint64
+	appendLinkDown       map[uint64]bool // this node's own links, by peer; never iterated
 
 	resignations uint64
 	doublings    int    // of the patience
@@ -54,9 +60,9 @@ type voterProgress struct {
 	// fitUntil is when the voter's last heartbeat response stops counting. It is 0 if that response
 	// said that the voter is itself the cause of a delay.
 	fitUntil uint64
-	// snapshotFailed is set if a snapshot has not reached the voter since it last acknowledged
-	// entries. Another transfer then counts as progress only while bytes arrive.
-	snapshotFailed bool
+	// failedSnapshots counts the transfers that have failed since the voter last acknowledged
+	// entries. After the first, a transfer is progress only while bytes arrive.
+	failedSnapshots int
 }
 
 // voter returns the state of a voter, or nil.
@@ -79,7 +85,7 @@ func (s *stallDetector) onRole(role Role, now uint64) {
 
 // onLinkProgress handles EventLinkProgress.
 func (s *stallDetector) onLinkProgress(peer, now uint64) {
-	if v := s.voter(peer); v != nil {
+	if v := s.voter(peer); v != nil && v.failedSnapshots < failedSnapshotsMax {
 		v.progressAt = now
 	}
 }
@@ -87,21 +93,33 @@ func (s *stallDetector) onLinkProgress(peer, now uint64) {
 // onSnapshotSent records the end of a snapshot's transfer.
 func (s *stallDetector) onSnapshotSent(peer uint64, failed bool) {
 	if v := s.voter(peer); v != nil && failed {
-		v.snapshotFailed = true
+		v.failedSnapshots++
 	}
 }
 
-// reportSlowWrite marks a heartbeat response if this node's disk has held up its acknowledgements
-// for an election timeout. It uses Vote, which raft does not read in messages between nodes. The
-// health reports are no substitute: they are optional, and tolerate a much slower disk.
-func (n *Node) reportSlowWrite(m *raftpb.Message) {
-	if n.appendTicks() >= uint64(n.config.ElectionTicks) {
+// reportUnfit marks a heartbeat response if another leader would commit no sooner with this node:
+// its disk has held up its acknowledgements for an election timeout, or its links for appends reach
+// no quorum without the leader. The mark is in Vote, which raft does not read in messages between
+// nodes. The health reports are no substitute: they are optional, and tolerate a much slower disk.
+//
+// The links matter if the fault is the same at all nodes. With TLS, a link that a wrong MTU has
+// broken can't connect again. So each resignation would cost a node's links, until no leader could
+// commit its first entry, which reads need.
+func (n *Node) reportUnfit(m *raftpb.Message) {
+	voters, cut := n.conf.GetVoters(), 0
+	for _, id := range voters {
+		if id != m.GetTo() && n.stall.appendLinkDown[id] {
+			cut++
+		}
+	}
+	lacksQuorum := cut > 0 && 2*(len(voters)-1-cut) <= len(voters)
+	if lacksQuorum || n.appendTicks() >= uint64(n.config.ElectionTicks) {
 		m.Vote = new(uint64(1))
 	}
 }
 
-// noteFitness records from a heartbeat response whether a follower could take entries at once. It
-// can't while it installs a snapshot, is near its memory limit, or waits for its disk.
+// noteFitness records from a heartbeat response whether a follower could help another leader to
+// commit. It can't while it installs a snapshot or is near its memory limit; see also reportUnfit.
 func (n *Node) noteFitness(m *raftpb.Message) {
 	v := n.stall.voter(m.GetFrom())
 	if v == nil || m.GetTerm() != n.term {
@@ -156,11 +174,11 @@ func (n *Node) trackProgress() {
 		}
 		v := s.voter(id)
 		if pr.Match > v.match {
-			v.match, v.progressAt, v.snapshotFailed = pr.Match, now, false
+			v.match, v.progressAt, v.failedSnapshots = pr.Match, now, 0
 		}
 		awaitsSave := pr.Next < first && n.snapshots.saving != nil
 		receives := pr.State == tracker.StateSnapshot
-		if pr.Match >= last || ((awaitsSave || receives) && !v.snapshotFailed) {
+		if pr.Match >= last || ((awaitsSave || receives) && v.failedSnapshots == 0) {
 			v.progressAt = now
 		}
 	})
@@ -188,7 +206,10 @@ func (n *Node) isReplaceable() bool {
 	return 2*fit > len(n.stall.voters)
 }
 
-func (n *Node) initialPatienceTicks() uint64 { return stallElections * uint64(n.config.ElectionTicks) }
+func (n *Node) initialPatienceTicks() uint64 {
+	c := &n.config
+	return uint64(max(stallElections*int64(c.ElectionTicks), patienceReportsMin*c.ProgressNanos/c.TickNanos))
+}
 
 // hasJustResigned reports whether this node has stepped down as a stalled leader, and still waits
 // for a successor. It has the longest log, so it would win again.

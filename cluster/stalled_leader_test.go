@@ -47,6 +47,7 @@ func TestAStalledLeaderMakesWay(t *testing.T) {
 			s := newHangScenario(t, c.nodes)
 			s.advanceTicks(100) // idle time does not count
 			s.lost = c.lost
+			s.step(2, Event{Kind: EventAppendLink, Peer: 1, Failed: true}) // no successor needs it
 			stuck := s.write(1)
 			for range stallTicks - 1 {
 				s.step(1, Event{Kind: EventLinkProgress, Peer: 99})
@@ -70,7 +71,11 @@ func TestAStalledLeaderMakesWay(t *testing.T) {
 
 func TestAStalledLeaderStaysIfNoOtherCouldDoBetter(t *testing.T) {
 	for name, inject := range map[string]func(*hangScenario){
-		"one of three is dead":          func(s *hangScenario) { s.nodes[3].crashed, s.lost = true, commandsFromNode1 },
+		"one of three is dead": func(s *hangScenario) { s.nodes[3].crashed, s.lost = true, commandsFromNode1 },
+		"a follower can't reach the other": func(s *hangScenario) {
+			s.step(2, Event{Kind: EventAppendLink, Peer: 3, Failed: true})
+			s.lost = commandsFromNode1
+		},
 		"the disks of followers hang":   func(s *hangScenario) { s.hangs[2], s.hangs[3] = true, true },
 		"a follower is short of memory": func(s *hangScenario) { s.lost = withFullFollower },
 	} {
@@ -145,6 +150,36 @@ func TestASnapshotIsProgressUntilATransferFails(t *testing.T) {
 	s.step(1, Event{Kind: EventSnapshotSent, Peer: 3, Failed: true})
 	s.advanceTicks(stallTicks + 2*electionTicks)
 	require.EqualValues(t, 2, s.leader(1))
+}
+
+// Found by the simulator: the small first chunks of each transfer passed a wrong MTU.
+func TestASnapshotThatBreaksOffEachTimeIsNoProgress(t *testing.T) {
+	s := newHangScenario(t, 3)
+	s.lost = commandsFromNode1
+	s.write(1)
+	transfer := func() {
+		s.step(1, Event{Kind: EventLinkProgress, Peer: 3}, Event{Kind: EventSnapshotSent, Peer: 3, Failed: true})
+		s.advanceTicks(stallTicks - 1)
+	}
+	s.advanceTicks(2)
+	for range failedSnapshotsMax {
+		transfer()
+	}
+	require.Equal(t, Leader, s.state(1))
+	transfer()
+	require.EqualValues(t, 1, s.statusOf(1).Resignations)
+}
+
+func TestAShortElectionTimeoutLeavesTimeForReportsOfProgress(t *testing.T) {
+	s := newHangScenario(t, 3)
+	c := &s.nodes[1].node.config
+	c.ProgressNanos = stallTicks * c.TickNanos
+	s.lost = commandsFromNode1
+	s.write(1)
+	s.advanceTicks(patienceReportsMin*stallTicks - 1)
+	require.Equal(t, Leader, s.state(1))
+	s.advanceTicks(2)
+	require.Equal(t, Follower, s.state(1))
 }
 
 func TestAPausedLeaderCountsOneTick(t *testing.T) {

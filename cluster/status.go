@@ -30,7 +30,7 @@ type Status struct {
 	AppendNanos int64
 	DiskHangs   bool
 	// StallNanos is for how long this leader has made no progress towards committing its entries.
-	// It is 0 until that has lasted for stallElections election timeouts.
+	// It is 0 until that has lasted for six election timeouts.
 	StallNanos int64
 	// Resignations counts how often this process has stepped down because of such a stall.
 	Resignations uint64
@@ -115,7 +115,7 @@ func (n *Node) Status() Status {
 		Founding: n.isFounding(), HandOvers: n.health.handOvers, LastHandOver: n.health.lastHandOver,
 		HandOverPauseNanos: n.health.pause.leftNanos, Contradictions: n.contradictions(),
 		ShedsLoad:  n.health.shedding.stage > sheddingDue,
-		StallNanos: n.stallNanos(), Resignations: n.stall.resignations, CannotForward: n.cannotForward(),
+		StallNanos: n.stallNanos(), Resignations: n.stall.resignations, CannotForward: n.CannotForward(),
 	}
 	for _, verdict := range n.health.slow {
 		s.Slow = append(s.Slow, verdict.SlowNode)

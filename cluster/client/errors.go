@@ -108,6 +108,8 @@ func (e *UnknownError) Error() string {
 	switch e.Operation {
 	case "grant", "keep-alive", "revoke":
 		advice = "it is safe to try again"
+	case "leader transfer", "member change", "compaction", "limits":
+		advice = "check the cluster's state before you try again"
 	}
 	if e.Reason == policy.ReasonOtherCluster {
 		advice = otherClusterAdvice

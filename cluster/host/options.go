@@ -6,13 +6,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/host/internal/config"
 	"github.com/lockstepdb/lockstep/cluster/server"
-	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -36,6 +36,7 @@ func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 		ID: h.Identity().Node, Epoch: epoch,
 		Engine: engine.NewStarter(runtime), AppendsInflightMax: linked.AppendsInflightMax,
 		TickNanos: tick, ElectionTicks: c.Raft.ElectionTicks, HeartbeatTicks: c.Raft.HeartbeatTicks,
+		ProgressNanos: int64(transport.ProgressReportInterval),
 		// The host enforces the deadlines of requests. The node's own timeout is a later backstop.
 		RequestTicks:    int(2*int64(c.Server.RequestTimeout)/tick) + 1,
 		PendingMax:      c.Server.PendingMax,

@@ -91,6 +91,11 @@ func (p transportHandler) ObserveForwardLink(peer uint64, down bool) {
 	}
 }
 
+// ObserveBulkLink reports the state of a link for appends to the node.
+func (p transportHandler) ObserveBulkLink(peer uint64, down bool) {
+	p.queue.pushEvent(cluster.Event{Kind: cluster.EventAppendLink, Peer: peer, Failed: down})
+}
+
 func (p transportHandler) Answered(replies []cluster.Reply) { p.queue.answer(replies) }
 
 // forwardedRequest is a request that another node has forwarded to this one.

@@ -66,6 +66,9 @@ func (r *Replica) retry(reply *cluster.Reply, e *openRequest) bool {
 	if !e.isRetriable(reply) || r.role.Leader == 0 && !r.mayWaitForLeader(e) {
 		return false
 	}
+	if e.forwarded && e.peer == r.role.Leader && reply.Reason == cluster.ReasonNoLeader && r.node.CannotForward() {
+		return false // the link has been down for long, so the client should try another node
+	}
 	e.refusal = refusal{node: r.config.Node, term: r.role.Term, at: r.now}
 	switch {
 	case e.forwarded:

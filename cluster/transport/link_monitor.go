@@ -15,7 +15,13 @@ type LinkObserver interface {
 	// ObserveForwardLink reports whether the forwarding link is down: when the control link has
 	// connected, and then at each change. A link that keeps timing out counts as down.
 	ObserveForwardLink(peer uint64, down bool)
+	// ObserveBulkLink is like ObserveForwardLink for the bulk link, which counts as down only while
+	// it has no connection.
+	ObserveBulkLink(peer uint64, down bool)
 }
+
+// ProgressReportInterval is the time between two calls of ObserveProgress during a long transfer.
+const ProgressReportInterval = pingInterval
 
 // linkMonitor detects that the bulk or the forwarding link fails while the control link works. It
 // lasts for one connection of the control link, and counts time in that connection's pongs. So a
@@ -49,7 +55,8 @@ func newLinkMonitor(p *peer) *linkMonitor {
 func (m *linkMonitor) onPong(payload []byte) {
 	m.pongs++
 	p := m.peer
-	m.bulk.check(p.bulk)
+	bulkWasUp := m.bulk.downPongs == 0
+	bulkUp, _ := m.bulk.check(p.bulk)
 	up, broke := m.forward.check(p.forward)
 	if broke && m.unansweredPongs >= unansweredPongsMin {
 		// A connection that is replaced once is no reason to send clients away. But with a wrong
@@ -70,6 +77,9 @@ func (m *linkMonitor) onPong(payload []byte) {
 	}
 	if p.hasProgress(payload) {
 		p.t.links.ObserveProgress(p.id)
+	}
+	if bulkUp != bulkWasUp || m.pongs == 1 {
+		p.t.links.ObserveBulkLink(p.id, !bulkUp)
 	}
 	down := !up || m.pongs < m.downUntil
 	if down != m.forwardDown || m.pongs == 1 {

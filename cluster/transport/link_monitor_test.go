@@ -110,6 +110,9 @@ func TestALinkThatNeverConnectsGetsOneWarning(t *testing.T) {
 	require.Equal(t, 1, strings.Count(s.log.String(), linkWarning))
 	require.Contains(t, s.log.String(), "link=bulk")
 	require.Equal(t, []bool{false}, s.observer.forwardReports())
+	s.peer.bulk.onConnected(connection{})
+	s.advance(2)
+	require.Equal(t, []bool{true, false}, s.observer.bulkDown)
 
 	s = newMonitorScenario()
 	s.advance(2)

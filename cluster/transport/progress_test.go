@@ -23,6 +23,7 @@ type observer struct {
 	mu              sync.Mutex
 	pongs, progress int
 	forwardDown     []bool
+	bulkDown        []bool
 }
 
 func (o *observer) ObserveRoundTrip(uint64, time.Duration) { o.locked(func() { o.pongs++ }) }
@@ -31,6 +32,10 @@ func (o *observer) ObserveProgress(uint64) { o.locked(func() { o.progress++ }) }
 
 func (o *observer) ObserveForwardLink(_ uint64, down bool) {
 	o.locked(func() { o.forwardDown = append(o.forwardDown, down) })
+}
+
+func (o *observer) ObserveBulkLink(_ uint64, down bool) {
+	o.locked(func() { o.bulkDown = append(o.bulkDown, down) })
 }
 
 func (o *observer) locked(f func()) {
