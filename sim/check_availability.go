@@ -7,9 +7,9 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// availabilityChecker verifies, while faults are being injected, that a healthy quorum takes writes
-// however many other nodes are down, and that the healthy members keep up with the commit index.
-// Without this checker, a stall that the next fault happens to resolve would go unnoticed.
+// availabilityChecker verifies, during and after the faults, that a healthy quorum commits however
+// many other nodes are down, and that the healthy members keep up with the commit index. Without
+// this checker, a stall that the next fault happens to resolve would go unnoticed.
 type availabilityChecker struct {
 	stalledSince int64  // since when a healthy quorum has taken no writes
 	healthySet   uint64 // a bit for each healthy process
@@ -18,33 +18,42 @@ type availabilityChecker struct {
 	committed   uint64 // the commit index at stableSince
 	catchUp     catchUpTracker
 	applied     uint64 // the sum of the healthy members' applied indexes
+	lastCommit  uint64 // the commit index at the previous check
 }
 
 // onAvailabilityCheck runs the availabilityChecker once a tick.
 func onAvailabilityCheck(w *World, _ *event) {
-	if w.healed || w.contradictions.lost {
+	if w.contradictions.lost {
 		return
 	}
+	w.endSilenceIfDone()
 	s, healthy := &w.availability, w.healthyQuorum()
 	set := uint64(0)
 	for _, p := range healthy {
 		set |= 1 << p.number
 	}
-	if set != s.healthySet {
-		// The set of healthy members has changed, so restart the time that they get to catch up: a
-		// node that has just returned needs it.
+	l := w.leader()
+	mayStall := l != nil && l.mayStall()
+	if set != s.healthySet || mayStall {
+		// Restart the time that the healthy members get to catch up. A node that has just returned
+		// needs it, and so does one that its leader does not reach.
 		s.healthySet, s.stableSince, s.committed = set, w.now, w.checks.commitIndex()
 	}
 	candidates := healthy
-	if l := w.leader(); l != nil && l.shutdown != nil {
-		// A leader that is shutting down still serves writes until its successor has all entries.
+	if l != nil && (mayStall || l.permanentFault == plan.CutForward || l.shutdown != nil) {
+		// A leader with a partial fault may still commit. One that is shutting down serves writes
+		// until its successor has all entries.
 		candidates = append(slices.Clip(healthy), l)
 	}
 	if len(healthy) == 0 || w.hasServingLeader(candidates) || s.catchUp.isCatchingUp(w, nil) ||
 		s.isApplyingBacklog(w, healthy) {
 		s.stalledSince = w.now
 	}
+	s.lastCommit = w.checks.commitIndex()
 	most := w.stallMax()
+	if mayStall { // it waits for less than stallMax, and twice as long after each resignation
+		most += most << w.protocol.nodes[l.number-1].resignation.count
+	}
 	if w.now-s.stalledSince > most {
 		w.fail("service",
 			"no node has taken a write for %.1f s, though %d nodes are a quorum and nothing disturbs them",
@@ -128,11 +137,14 @@ func (p *process) isOverloaded() bool {
 	return p.w.plan.Cost.Write > 0 && p.cpuWait() > p.w.electionTimeout()/2
 }
 
-// hasServingLeader reports whether one of the processes leads and has committed an entry of its own
-// term. Such a leader counts as serving even if it still has many entries to apply.
+// hasServingLeader reports whether one of the processes leads, has committed an entry of its own
+// term, and has nothing left to commit unless the commit index has just advanced. Such a leader
+// counts as serving even if it still has many entries to apply.
 func (w *World) hasServingLeader(all []*process) bool {
 	for _, p := range all {
-		if p.role.State == cluster.Leader && w.checks.committed[p.node.Marks().Commit].id.term == p.role.Term {
+		commit := p.node.Marks().Commit
+		commits := commit > w.availability.lastCommit || commit >= w.checks.view(p).last()
+		if p.role.State == cluster.Leader && w.checks.committed[commit].id.term == p.role.Term && commits {
 			return true
 		}
 	}

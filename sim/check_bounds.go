@@ -168,7 +168,7 @@ func (c *safetyChecker) checkDiskUsage(p *process) {
 			n--
 		}
 	}
-	if n > 0 && p.disk.hangs == 0 {
+	if n > 0 && p.disk.hangs == 0 && p.permanentFault == "" {
 		c.w.fail("bounds",
 			"n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other",
 			p.number, n, storage.HeldMax)

@@ -17,6 +17,7 @@ type finalChecks struct {
 	// droppedForMemory is set if a follower has dropped entries for lack of memory since the last
 	// request was sent.
 	droppedForMemory bool
+	readiness        readinessChecker
 }
 
 // finalCheckTime is how long a client may retry each request that tests the cluster at the end of a
@@ -30,7 +31,7 @@ func (w *World) nextFinalCheck() bool {
 		w.finalChecks.operations = w.finalRequests()
 	}
 	if w.finalChecks.sent == len(w.finalChecks.operations) {
-		return false
+		return w.nextReadinessProbe()
 	}
 	o := &w.finalChecks.operations[w.finalChecks.sent]
 	w.finalChecks.sent++
@@ -95,6 +96,8 @@ func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 	case d.Outcome == policy.Unknown && !w.plan.Clients.Sessions && w.finalChecks.droppedForMemory:
 		// The failure is legitimate: the write waits until a follower has saved its snapshot. The
 		// cluster must still become quiescent, so the follower can't drop entries forever.
+	case d.Outcome == policy.Unknown && !w.plan.Clients.Sessions && w.process(k.node).permanentFault != "":
+		// The failure is legitimate: the node may be unable to forward the write.
 	case !w.canLose(nil): // an earlier membership change has destroyed the quorum
 		w.probe(probeNoQuorum)
 		w.finished = true
@@ -112,7 +115,8 @@ func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 // It postpones itself while the requests that test the cluster at the end make progress: ev.a is
 // how many of them had been sent when the event was scheduled.
 func onLivenessPhaseEnd(w *World, ev *event) {
-	if asked := uint64(w.finalChecks.sent); asked > ev.a { // the final requests are making progress
+	asked := uint64(w.finalChecks.sent + w.finalChecks.readiness.probes)
+	if asked > ev.a { // the final requests are making progress
 		w.after(int64(w.plan.Liveness)+finalCheckTime, onLivenessPhaseEnd, asked, 0, nil)
 		return
 	}
@@ -157,8 +161,27 @@ func (w *World) pendingWork() string {
 	if w.roleChangesInFlight > 0 {
 		return "a member change or leader transfer has not reached its node yet"
 	}
+	if work := w.pendingNodeWork(); work != "" {
+		return work
+	}
+	if w.silent {
+		return "the silence has not ended"
+	}
+	if !w.checkLeasesExpire() {
+		return leaseLeft
+	}
+	for _, c := range w.actors {
+		if work := c.pendingWork(); work != "" {
+			return work
+		}
+	}
+	return ""
+}
+
+// pendingNodeWork describes what the nodes have left to do, or returns "".
+func (w *World) pendingNodeWork() string {
 	l := w.leader()
-	if l == nil || l.permanentFault != "" {
+	if l == nil || l.mustResign() {
 		return "no leader"
 	}
 	s := l.node.Marks()
@@ -194,14 +217,6 @@ func (w *World) pendingWork() string {
 		}
 		if p.up && p.openRequests() > 0 {
 			return fmt.Sprintf("n%d still holds a request for which no client waits", p.number)
-		}
-	}
-	if !w.checkLeasesExpire() {
-		return leaseLeft
-	}
-	for _, c := range w.actors {
-		if work := c.pendingWork(); work != "" {
-			return work
 		}
 	}
 	return ""

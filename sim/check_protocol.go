@@ -50,6 +50,7 @@ type nodeState struct {
 	// leases. Both are in nanoseconds.
 	now, logTime int64
 	rounds       readRounds
+	resignation  resignationState
 }
 
 func (c *protocolChecker) init(w *World) {
@@ -120,13 +121,13 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 			c.checkTransferTarget(p, m.GetTo(), m.GetTerm())
 		}
 	}
+	resigns := false
 	if r := e.Role; r != nil && r.State != cluster.Leader && r.Term == p.role.Term && p.role.State == cluster.Leader &&
 		e.Members == nil && !hungAtTick && b.ticks-b.diskHeardAt < hangElections*elections {
-		if heard, voters := c.countActiveVoters(p, b, elections); 2*heard > voters {
-			c.w.fail("patience", "n%d resigns, though it has heard %d of %d voters within %d ticks",
-				p.number, heard, voters, elections)
-		}
+		heard, voters := c.countActiveVoters(p, b, elections)
+		resigns = 2*heard > voters
 	}
+	c.checkResignation(p, b, e, resigns)
 	c.checkElectionRestriction(p, b, events, e)
 	c.checkTermExchange(p, b, events, e)
 	c.checkLeaderLease(p, b, events, e)

@@ -121,6 +121,9 @@ func (c *readRounds) checkReady(p *process, s *cluster.Status, e *cluster.Effect
 	if s.Role.State == cluster.Leader {
 		current = s.Commit-s.Applied <= uint64(p.knobs().ReadyLagEntries.Or(1000))
 	}
+	if s.CannotForward && p.links[p.w.numberOf(s.Role.Leader)-1].forwardDown == s.Role.Leader {
+		current = false // the readinessChecker verifies that this is noticed in time
+	}
 	if s.Ready != (current && s.Role.Leader != 0 && e.Install.Index == 0 && !p.node.Machine().Released() &&
 		p.w.checks.committed[s.Applied].id.term == s.Role.Term) {
 		p.w.fail("readiness", "n%d is wrong in saying that it keeps up with its leader: %v", p.number, s.Ready)

@@ -54,6 +54,7 @@ type rpc struct {
 	finished    bool
 	began       promptnessMark
 	attempt     uint32 // the number of the latest attempt
+	node        uint64 // the number of the process to which that attempt went
 	probed      uint64 // the node that the latest attempt probes for liveness, or 0
 	opening     bool   // the latest attempt opens a session
 	unknown     bool   // some attempt may have taken effect
@@ -139,6 +140,7 @@ func (c *rpcClient) send(k *rpc, d *policy.Decision) {
 		}
 	}
 	node := uint64(d.Node + 1)
+	k.node = node
 	if k.probed = 0; d.Probe {
 		k.probed = node
 	}

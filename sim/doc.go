@@ -3,7 +3,7 @@
 //
 // Start with plan.Draw, which derives a plan from a seed, and Run. A run has a safety phase, in
 // which faults are injected, and a liveness phase, in which the healed cluster must become
-// quiescent and serve requests.
+// quiescent and serve requests. Faults of a minority may stay, or the clients may be silent.
 //
 // The nodes run the production code of packages cluster, replica, storage, watch, kv, peering and
 // etcd. The network, the disks, the processors, the clocks and the goroutines of package host are
@@ -34,7 +34,7 @@
 // Each row names a check_* file, what it verifies, and in brackets the names with which it fails a
 // run. Saved reports contain those names, so don't change them.
 //
-//	availability       a healthy quorum takes writes during faults [readiness, service, stall]
+//	availability       a healthy quorum commits, also during faults [readiness, service, stall]
 //	backup             a backup is recent, and a restore is atomic [backup]
 //	bounds             queues, messages and files stay within their limits [bounds, disk]
 //	contradiction      diverged nodes report each other, and no others do [contradiction]
@@ -64,10 +64,12 @@
 //	                   transfer, vote]
 //	read_rounds        a follower asks for a read index when it must [economy, promptness,
 //	                   readiness]
+//	readiness          a node with a permanent fault serves, or is not ready [readiness]
 //	recovery           a node starts unless its directory is damaged or foreign [rot, start]
 //	release            no node gets a format that it can't read [release]
 //	replacement        a successor is added and promoted by the rules [readiness, replacement]
 //	requests           replies match their requests [range, refusal, reply, request key]
+//	resignation        a leader resigns only if it is stalled and replaceable [patience]
 //	safety             Raft's invariants across nodes [codec, commit, committed, exactly once,
 //	                   leader completeness, log, log matching, term, two leaders, vote]
 //	salvage            what is read from a damaged directory is a true log [salvage]

@@ -193,6 +193,7 @@ func (f *faultInjector) makePermanent(i int, fault *plan.Fault, p *process) {
 // permanentFaultProbes holds the coverage probe for each kind of permanent fault.
 var permanentFaultProbes = map[plan.Kind]probe{
 	plan.Crash: probeLeftDown, plan.Isolate: probeLeftIsolated, plan.DiskHang: probeLeftHanging,
+	plan.MTU: probeLeftPartlyCut, plan.CutAppend: probeLeftPartlyCut, plan.CutForward: probeLeftPartlyCut,
 }
 
 // healAll heals all faults in the plan's order, except for permanent ones. It also heals the

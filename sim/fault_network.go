@@ -53,6 +53,8 @@ func (f *faultInjector) applyToNetwork(fault *plan.Fault, p *process) (undo func
 	case plan.Narrow:
 		liftOut, liftIn := n.outbound[p.number].add(f.w, fault), n.inbound[p.number].add(f.w, fault)
 		return func() { liftOut(); liftIn() }
+	case plan.MTU, plan.CutAppend, plan.CutForward:
+		return n.addPartialFault(fault, p)
 	case plan.Clog:
 		return n.clog(p.number, uint64(fault.Peer.Node()))
 	case plan.ClientCut:

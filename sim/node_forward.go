@@ -7,6 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/internal/peering"
+	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // This file is the wire for forwarded requests. The queues at both ends and the codecs are those of
@@ -101,7 +102,7 @@ func (p *process) Forward(f *replica.Forward) {
 func (p *process) openForwardConn(q *process) {
 	l := &p.links[q.number-1]
 	l.calls = peering.NewForwardQueue(p.knobs())
-	if !p.canReach(q) || !p.connect(q) {
+	if !p.canForwardTo(q) || !p.connect(q) {
 		return
 	}
 	l.calls.Connect(peering.Features{Traces: true})
@@ -151,7 +152,9 @@ func (t *pipe) write(from, to *process, packet []byte) (arrival int64) {
 // read repeats ev later, and closes the connection after linkSilenceMax.
 func (c *forwardConn) read(t *pipe, from, to *process, ev *event) (packet []byte, ok bool) {
 	w := from.w
-	if !w.network.isBlocked(from, to) && (to.paused == 0 || !to.isAlive()) {
+	lost := w.network.exceedsMTU(from.number, to.number, len(t.packets[0])) ||
+		w.network.hasPartialFault(c.from.number, plan.CutForward)
+	if !lost && !w.network.isBlocked(from, to) && (to.paused == 0 || !to.isAlive()) {
 		packet, t.stalledSince = t.packets[0], 0
 		t.packets = slices.Delete(t.packets, 0, 1)
 		return packet, true
@@ -163,7 +166,7 @@ func (c *forwardConn) read(t *pipe, from, to *process, ev *event) (packet []byte
 		c.close()
 	}
 	// What waits in the socket of a paused process is read even after the other end has closed.
-	if !c.closed || w.network.cut[from.number][to.number] == 0 {
+	if !c.closed || (!lost && w.network.cut[from.number][to.number] == 0) {
 		w.reschedule(ev, retransmitEvery)
 	}
 	return nil, false

@@ -28,6 +28,9 @@ type link struct {
 
 	calls   peering.ForwardQueue
 	forward *forwardConn // nil while there is no connection for forwarded requests
+	// forwardDown is the peer's id if the node was last notified that it can't forward there.
+	forwardDown uint64
+	appendDown  bool // the node was last notified that its link for appends is down
 }
 
 // Hello implements peering.Endpoint.

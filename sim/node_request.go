@@ -101,7 +101,7 @@ func onRequestArrival(w *World, ev *event) {
 		Numbers: numbers{uint64(r.call.number), uint64(r.attempt)},
 	})
 	switch {
-	case w.network.cut[0][p.number] > 0:
+	case w.network.cut[0][p.number] > 0, w.silent:
 		return // the attempt times out
 	case !p.up:
 		w.respondForDownNode(p, r, ev.b > 0)

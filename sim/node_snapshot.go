@@ -284,7 +284,11 @@ func (j *snapshotTransfer) copyChunk(w *World) (done bool, err error) {
 		j.reportUnreadable(from, err)
 		return false, err
 	}
+	if w.network.dropsAppend(j.from, j.to, len(chunk)) {
+		return false, errTransferBroken
+	}
 	j.chunkBytes, j.chunks = len(chunk), j.chunks+1
+	from.inbox.Event(cluster.Event{Kind: cluster.EventLinkProgress, Peer: j.message.GetTo()})
 	return false, j.writer.Write(chunk)
 }
 

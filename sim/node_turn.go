@@ -16,6 +16,8 @@ func onTick(w *World, ev *event) {
 		}
 	}
 	p.reportHeap()
+	p.reportAppendLinks()
+	p.reportForwardLink()
 	p.inbox.Tick()
 	p.wake(0)
 }

@@ -98,12 +98,13 @@ type World struct {
 	// roleChangesInFlight counts the member changes and leader transfers on their way to a node.
 	// They take effect even if their client has given up.
 	roleChangesInFlight int
-	// nudges counts the writes sent to make a leader notice that its disk hangs.
+	// nudges counts the writes sent to make a leader notice a permanent fault.
 	nudges int
 
 	failure     *Failure
 	probeCounts []int // by probe
 	healed      bool  // the phase with faults is over
+	silent      bool  // the clients' requests are dropped; see plan.Plan.Silence
 	finished    bool  // the run is over
 }
 

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
@@ -13,6 +14,10 @@ func onSafetyPhaseEnd(w *World, _ *event) {
 	w.healed = true
 	w.emit(trace.Event{Kind: trace.Heal, What: "everything", Text: "the safety phase is over"})
 	w.faults.healAll()
+	if w.plan.Silence {
+		w.silent = true
+		w.disturbed.active++
+	}
 	for _, c := range w.clients {
 		// Drop the operations that still wait for the client's pipeline. They could call removed
 		// nodes and would then time out one after another.
@@ -31,17 +36,48 @@ func onSafetyPhaseEnd(w *World, _ *event) {
 	w.at(last+int64(w.plan.Liveness), onLivenessPhaseEnd, 0, 0, nil)
 }
 
-// onNudgeLeader sends a write to a leader whose disk hangs permanently. With reads alone the leader
-// would never notice the hang and never resign.
-func onNudgeLeader(w *World, ev *event) {
-	if !slices.ContainsFunc(w.processes, func(p *process) bool { return p.permanentFault == plan.DiskHang }) {
+// endSilenceIfDone lets the clients' requests through again once the nodes have finished their work
+// and served the watchers. A leader with a permanent fault needs a request to notice it.
+func (w *World) endSilenceIfDone() {
+	if !w.silent {
 		return
 	}
-	if l := w.leader(); l != nil && l.permanentFault == plan.DiskHang && !l.isWriting() {
+	done := w.pendingNodeWork() == "" && !slices.ContainsFunc(w.watchers, (*watcher).isBehind)
+	if l := w.leader(); done || (l != nil && l.mustResign()) {
+		w.probe(probeSilence)
+		w.silent = false
+		w.disturbed.active--
+		w.promptness.disturb(int64(w.plan.Clients.Attempt)) // attempts that were dropped time out
+	}
+}
+
+var probeSilence = newProbe("silence after the faults", "the nodes finished their work without any new request")
+
+// mustResign reports whether a permanent fault keeps the process from serving as leader.
+func (p *process) mustResign() bool {
+	return p.permanentFault != "" && p.permanentFault != plan.CutForward
+}
+
+// onNudgeLeader sends a write to a leader whose disk hangs permanently, or whose entries never
+// arrive. With reads alone the leader would never notice the fault and never resign.
+func onNudgeLeader(w *World, ev *event) {
+	if !slices.ContainsFunc(w.processes, func(p *process) bool {
+		return p.permanentFault == plan.DiskHang || stallsLeader(p.permanentFault)
+	}) {
+		return
+	}
+	o := plan.Operation{Client: 1, Do: plan.Delete}
+	switch l := w.leader(); {
+	case l == nil || l.isWriting():
+	case l.permanentFault == plan.DiskHang:
+		o.Key = "k1"
+	case stallsLeader(l.permanentFault) && l.node.Marks().Commit == l.node.Marks().Last:
+		o.Key, o.Target = strings.Repeat("k", plan.KeyBytesMax), plan.Leader
+	}
+	if o.Key != "" {
 		w.nudges++
-		w.clients[0].begin(&call{
-			plan: &plan.Operation{Client: 1, Do: plan.Delete, Key: "k1", Number: nudgeNumbers + w.nudges},
-		})
+		o.Number = nudgeNumbers + w.nudges
+		w.clients[0].begin(&call{plan: &o})
 	}
 	w.reschedule(ev, w.electionTimeout())
 }

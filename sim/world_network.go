@@ -27,6 +27,7 @@ type network struct {
 	// outbound and inbound hold the Narrow faults, by process number.
 	outbound, inbound []throttles
 	losses            []lossRule
+	partial           []partialFault
 	retransmits       []*retransmitRule
 	duplicatePPM      int // added to the plan's rate
 	replayPPM         int
@@ -280,6 +281,9 @@ func (n *network) recycle(k *packet) {
 // drawLoss decides whether a message is dropped.
 func (n *network) drawLoss(k *packet) bool {
 	if lost := n.links[k.from][k.to].Hit(n.w.plan.Network.LossPPM); lost || n.cut[k.from][k.to] > 0 {
+		return true
+	}
+	if (k.kind == raftpb.MsgApp || k.kind == raftpb.MsgAppResp) && n.dropsAppend(k.from, k.to, len(k.bytes)) {
 		return true
 	}
 	for i := range n.losses {

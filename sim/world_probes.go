@@ -303,6 +303,8 @@ var (
 		"a minority stayed down permanently")
 	probeLeftIsolated = newProbe("node left isolated",
 		"a minority stayed cut off permanently")
+	probeLeftPartlyCut = newProbe("node left with a partial fault",
+		"a node's heartbeats passed, but its entries or forwarded requests never did again")
 	probeLeftHanging = newRareProbe("node left behind by disk-hang",
 		"the disks of a minority never answered again")
 	probeNoQuorum = newRareProbe("no progress without a quorum",

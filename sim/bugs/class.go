@@ -35,6 +35,7 @@ var classOf = map[plan.Kind]Class{
 	plan.Upgrade: Process, plan.Narrow: Network, plan.Starve: Process, plan.Late: Process,
 	plan.Downgrade: Process, plan.Garble: Network, plan.Retransmit: Network, plan.DiskPause: Disk,
 	plan.OldDirectory: Disk, plan.Rewind: Disk, plan.Twin: Process, plan.SameID: Process, plan.DamageFile: Disk,
+	plan.MTU: Network, plan.CutAppend: Network, plan.CutForward: Network,
 }
 
 // removeFrom removes all faults of the class from a plan.

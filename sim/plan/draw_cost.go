@@ -27,6 +27,7 @@ func (d *generator) drawCost() {
 			Fault{For: d.p.Safety, Do: Late, PPM: 250_000, Latency: pick(s, 30*milli, 30*milli, 100*milli)})
 	}
 	d.drawRareFaults()
+	d.fork("progress").drawProgress(d.focused)
 	d.fork("calm").drawCalmStretch()
 }
 

@@ -46,9 +46,14 @@ const (
 	// Narrow [Node, Rate] limits what Node sends to its peers, and separately what it receives from
 	// them. Messages, snapshots and forwarded requests wait in one queue.
 	Narrow Kind = "narrow"
-	// MTU [Node, Bytes, Stays] drops everything larger than Bytes between Node and its peers, as a
-	// wrong MTU on its machine does. Heartbeats still pass.
+	// MTU [Node, Bytes, Stays] drops the appends, snapshots and forwarded requests that are larger
+	// than Bytes between Node and its peers, as a wrong MTU on its machine does. Heartbeats pass.
 	MTU Kind = "mtu"
+	// CutAppend [Node, Stays] drops the appends, acknowledgements and snapshots that Node sends, as
+	// a firewall does that has forgotten their connections. Heartbeats pass.
+	CutAppend Kind = "cut-append"
+	// CutForward [Node, Stays] is like CutAppend for the requests that Node forwards to the leader.
+	CutForward Kind = "cut-forward"
 	// Clog [Node, Peer] holds messages back, and delivers them together when the fault ends.
 	Clog Kind = "clog"
 	// ClientCut [Node] cuts Node off from all clients.
@@ -174,7 +179,7 @@ func Kinds() []Kind {
 		Cancel, BreakForward, Crash, CrashAll, Storm, Stop, Rolling, Upgrade, Pause, Busy, Suspend, Freeze, CrashAt,
 		ClientDies, DiskSlow, DiskHang, DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors,
 		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump, Narrow, Starve, Late, Downgrade, Garble,
-		Retransmit, DiskPause, OldDirectory, Rewind, Twin, SameID, DamageFile}
+		Retransmit, DiskPause, OldDirectory, Rewind, Twin, SameID, DamageFile, MTU, CutAppend, CutForward}
 }
 
 // Target selects the victim of a fault: a node's number, or a role that is resolved when the fault
@@ -328,14 +333,16 @@ func Damages() []string {
 	return []string{FileMissing, FileCut, FileZeroed, FileExtended, FileOlder, FileForeign}
 }
 
+// permanentKinds are the faults that may have the field Stays.
+var permanentKinds = []Kind{Crash, Isolate, DiskHang, MTU, CutAppend, CutForward}
+
 // validate checks that the fault has the fields that its kind needs.
 func (f *Fault) validate(p *Plan) error {
 	if f.At < 0 || f.For < 0 || f.At > DurationMax || f.For > DurationMax {
 		return fmt.Errorf("at %v for %v", f.At, f.For)
 	}
-	if err := requires(!f.Stays || f.Do == Crash || f.Do == Isolate || f.Do == DiskHang,
-		"no stays: only a crash, an isolation or a hanging disk can"); err != nil {
-		return err
+	if f.Stays && !slices.Contains(permanentKinds, f.Do) {
+		return fmt.Errorf("needs no stays: only %v can", permanentKinds)
 	}
 	if err := f.validateTrigger(); err != nil {
 		return err
@@ -344,8 +351,12 @@ func (f *Fault) validate(p *Plan) error {
 	case Partition:
 		return requires(len(f.Groups) > 0, "groups")
 	case Isolate, OneWay, Deaf, Pause, Busy, Suspend, Freeze, Crash, Stop, DiskHang, DiskLow, NoDescriptors,
-		SnapshotRots, ClientCut, Clog, Wipe, Upgrade, Downgrade, Rewind:
+		SnapshotRots, ClientCut, Clog, Wipe, Upgrade, Downgrade, Rewind, CutAppend, CutForward:
 		return f.validateTarget(p)
+	case MTU:
+		// The simulator sends a leader with this fault the longest key, so that it must resign.
+		return cmp.Or(requires(f.Bytes > 0 && (f.Bytes <= KeyBytesMax || !f.Stays),
+			fmt.Sprintf("bytes from 1 on, and with stays up to %d", KeyBytesMax)), f.validateTarget(p))
 	case DamageFile:
 		return cmp.Or(requires(f.Part == "" || slices.Contains(Damages(), f.Part),
 			fmt.Sprintf("no part, or one of %v", Damages())), f.validateTarget(p))

@@ -73,6 +73,9 @@ type Plan struct {
 	// Diverges continues the run after a fault that may cost acknowledged writes, with only the
 	// check for contradictions. It is for plans whose clients only put.
 	Diverges bool `yaml:"diverges,omitempty"`
+	// Silence drops the clients' requests from the end of the faults until the nodes have finished
+	// what they had begun, so that no retry ends a stall.
+	Silence bool `yaml:"silence,omitempty"`
 
 	Faults     []Fault     `yaml:"faults"`
 	Operations []Operation `yaml:"operations"`

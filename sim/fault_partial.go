@@ -1,0 +1,83 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+// A partial fault hits appends, snapshots or forwarded requests, while heartbeats, votes and
+// ReadIndex pass. In production each of these groups has connections of its own.
+
+// partialFault is an active MTU, CutAppend or CutForward fault.
+type partialFault struct {
+	*plan.Fault
+	node uint64
+}
+
+// stallsLeader reports whether a leader with that kind of fault may be heard, and commit nothing.
+func stallsLeader(kind plan.Kind) bool { return kind == plan.MTU || kind == plan.CutAppend }
+
+// addPartialFault injects a partial fault at a process, until undo.
+func (n *network) addPartialFault(fault *plan.Fault, p *process) (undo func()) {
+	added := partialFault{fault, p.number}
+	n.partial = append(n.partial, added)
+	return func() { n.partial = slices.DeleteFunc(n.partial, func(f partialFault) bool { return f == added }) }
+}
+
+// dropsAppend reports whether a partial fault drops an append, its response or a snapshot's chunk.
+func (n *network) dropsAppend(from, to uint64, bytes int) bool {
+	return n.exceedsMTU(from, to, bytes) || n.hasPartialFault(from, plan.CutAppend)
+}
+
+// exceedsMTU reports whether an MTU fault drops that many bytes between two processes.
+func (n *network) exceedsMTU(from, to uint64, bytes int) bool {
+	return slices.ContainsFunc(n.partial, func(f partialFault) bool {
+		return f.Do == plan.MTU && (f.node == from || f.node == to) && bytes > f.Bytes
+	})
+}
+
+func (n *network) hasPartialFault(node uint64, kind plan.Kind) bool {
+	return slices.ContainsFunc(n.partial, func(f partialFault) bool { return f.Do == kind && f.node == node })
+}
+
+// mayStall reports whether an active fault would stall the process as leader.
+func (p *process) mayStall() bool {
+	n := &p.w.network
+	return n.hasPartialFault(p.number, plan.MTU) || n.hasPartialFault(p.number, plan.CutAppend)
+}
+
+// canForwardTo reports whether the faults allow a connection for forwarded requests.
+func (p *process) canForwardTo(q *process) bool {
+	return p.canReach(q) && !p.w.network.hasPartialFault(p.number, plan.CutForward)
+}
+
+// reportAppendLinks notifies the node if a CutAppend fault has begun or ended. It runs at each
+// tick.
+func (p *process) reportAppendLinks() {
+	down := p.w.network.hasPartialFault(p.number, plan.CutAppend)
+	for i, q := range p.w.processes {
+		if l := &p.links[i]; q != p && l.appendDown != down {
+			l.appendDown = down
+			p.inbox.Event(cluster.Event{Kind: cluster.EventAppendLink, Peer: q.id, Failed: down})
+		}
+	}
+}
+
+// reportForwardLink notifies the node if its forwarding link to its leader has gone down or come
+// up. It runs at each tick.
+func (p *process) reportForwardLink() {
+	if !p.w.plan.Clients.Forward || p.role.Leader == 0 || p.role.Leader == p.id {
+		return
+	}
+	q := p.w.process(p.role.Leader)
+	l, down := &p.links[q.number-1], !p.canForwardTo(q)
+	if down != (l.forwardDown == p.role.Leader) {
+		p.inbox.Event(cluster.Event{Kind: cluster.EventForwardLink, Peer: p.role.Leader, Failed: down})
+	}
+	l.forwardDown = 0
+	if down {
+		l.forwardDown = p.role.Leader
+	}
+}

@@ -1,0 +1,42 @@
+package plan
+
+import "slices"
+
+// drawProgress adds faults that let heartbeats pass, and draws the condition under which the
+// cluster must make progress at the end: such a fault that is never healed, or silence. A
+// focused plan gets no other fault between its scenarios.
+func (d *generator) drawProgress(focused bool) {
+	p, election := d.p, d.electionTimeout()
+	if slices.ContainsFunc(p.Faults, func(f Fault) bool { return f.Do == Rolling }) {
+		return
+	}
+	if d.Below(8) == 0 && !focused {
+		f := d.drawPartialFault()
+		f.At, f.For = d.duration(0, p.Safety/2), d.duration(0, 16*election)
+		d.addFault(f)
+	}
+	switch d.Below(4) {
+	case 0:
+		f := d.drawPartialFault()
+		f.At, f.Stays = p.Safety-d.duration(0, 4*election), true
+		d.addFault(f)
+	case 1, 2:
+		p.Silence = true
+		if d.Below(2) == 0 { // the leader is not notified of these losses, and must ask again
+			lasts := d.duration(0, 2*election)
+			d.addFault(Fault{At: p.Safety - lasts, For: lasts, Do: Lose, Message: "MsgAppResp", PPM: 1_000_000})
+		}
+	}
+}
+
+// drawPartialFault draws the kind and the victim of a fault that lets heartbeats pass.
+func (d *generator) drawPartialFault() Fault {
+	switch node := pick(d, Leader, Leader, Any); d.Below(3) {
+	case 0:
+		// An append without entries has about 15 bytes, and one with a small put about 60.
+		return Fault{Do: MTU, Node: node, Bytes: pick(d, 40, 100, 500)}
+	case 1:
+		return Fault{Do: CutAppend, Node: node}
+	}
+	return Fault{Do: CutForward, Node: Follower}
+}
