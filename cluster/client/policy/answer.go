@@ -63,15 +63,16 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 		c.noteOwnCluster(op.lastNode)
 		return c.handleDone(now, random, op, &a)
 	}
+	// ReasonDeadline after a long wait means that the node let the request time out, and so does a
+	// second one in a row, from a node with a short timeout. The node may be partitioned, or
+	// removed without knowing it. It would respond the same way again, so the client moves on.
+	timedOut := a.Reason == ReasonDeadline && (c.hasWaitedLong(now, op) || op.reason == ReasonDeadline)
 	if a.isUnknown() && op.mayWrite() {
 		op.markUnknown(a.Reason)
 	} else {
 		op.markRefused(a.Reason)
 	}
-	// ReasonDeadline after a long wait means that the node let the request time out. The node may
-	// be partitioned, or removed from the cluster without knowing it. It would respond the same way
-	// again, so the client moves to another node.
-	leave := a.Reason.Next() == outcome.Elsewhere || a.Reason == ReasonDeadline && c.hasWaitedLong(now, op)
+	leave := a.Reason.Next() == outcome.Elsewhere || timedOut
 	if leave {
 		c.noteFailure(now, op, a.Reason)
 	}

@@ -170,3 +170,17 @@ func TestAClientStaysWithAnotherAddressThatServes(t *testing.T) {
 	require.True(t, c.Redialed(c.now, 0, viewOf(1, 0, 1), viewOf(2, 3, 1)))
 	require.Equal(t, 1, c.Target())
 }
+
+func TestANodeWithAShortRequestTimeoutIsLeft(t *testing.T) {
+	c, op := newRedialClient(t, 2), Operation{Kind: Read}
+	c.config.AttemptsMax = 0
+	d := c.Start(c.now, 0, &op)
+	var nodes []int
+	for len(nodes) < 3 {
+		nodes = append(nodes, d.Node)
+		c.now += 200 * millisecond
+		require.Equal(t, Wait, c.Answered(c.now, 0, &op, d.Attempt, refusedAs(ReasonDeadline)).Action)
+		d = c.Wake(c.now, 0, &op)
+	}
+	require.Equal(t, []int{0, 0, 1}, nodes)
+}
