@@ -203,8 +203,8 @@ func TestAWrongMTUAffectsPeersButNotClients(t *testing.T) {
 	for bytes, want := range map[int]int{0: 1200, 576: 576} {
 		f := Fault{Fault: plan.Fault{Do: plan.MTU, Bytes: bytes}}
 		c := network.Condition{PacketBytesMax: want}
-		require.Equal(t, network.Weather{{From: 2, To: 1}: c, {From: 1, To: 2}: c, {From: 2, To: 3}: c, {From: 3, To: 2}: c},
-			networkConditions(&f, 2, 3))
+		peers := network.Weather{{From: 2, To: 1}: c, {From: 1, To: 2}: c, {From: 2, To: 3}: c, {From: 3, To: 2}: c}
+		require.Equal(t, peers, networkConditions(&f, 2, 3))
 	}
 }
 

@@ -47,8 +47,8 @@ func nftVerdicts(l network.Link, c network.Condition) []string {
 	}
 	var all []string
 	if c.PacketBytesMax > 0 {
-		// The length includes the IP header, like an MTU. The sender gets no ICMP message, from which
-		// it would learn to send smaller packets.
+		// The length includes the IP header, like an MTU. The sender gets no ICMP message, from
+		// which it would learn to send smaller packets.
 		all = append(all, fmt.Sprintf("meta length > %d drop", c.PacketBytesMax))
 	}
 	if c.LosePPM > 0 {

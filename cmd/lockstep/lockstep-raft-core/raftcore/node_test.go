@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/engine"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -51,7 +52,8 @@ func withCluster(t *testing.T, test func(t *testing.T, c *testCluster, leader cl
 			require.NoError(t, err)
 			members, conf := cluster.Founding([]cluster.Member{{ID: 1}, {ID: 2}, {ID: 3}})
 			config := cluster.Config{ID: uint64(i + 1), Epoch: 1, Engine: engine.NewStarter(runtime)}
-			c.nodes[i], err = cluster.New(config, cluster.Recovered{Machine: machine, Membership: members, ConfState: conf})
+			recovered := cluster.Recovered{Machine: machine, Membership: members, ConfState: conf}
+			c.nodes[i], err = cluster.New(config, recovered)
 			require.NoError(t, err)
 		}
 		for c.roles[0].Leader == 0 {
