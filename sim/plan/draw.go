@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 	"sort"
 )
 
@@ -54,7 +55,8 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 		d.drawKnobs()
 	}
 	d.drawCost()
-	d.p.Clients.Forward = NewStream(seed, "forward", 0).Below(2) == 0
+	d.p.Clients.Forward = NewStream(seed, "forward", 0).Below(2) == 0 ||
+		slices.ContainsFunc(d.p.Faults, func(f Fault) bool { return f.Do == CutForward })
 	d.p.Clients.Doubling = NewStream(seed, "doubling", 0).Below(2) == 0
 	if profile != "quiet" {
 		d.drawRequestFaults()
