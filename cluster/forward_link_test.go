@@ -28,6 +28,7 @@ func TestAFollowerThatCannotForwardIsNotReady(t *testing.T) {
 	s.advanceTicks(1)
 	require.False(t, s.statusOf(3).Ready)
 	require.True(t, s.statusOf(3).CannotForward)
+	require.True(t, s.statusOf(3).KeepsUp, "its watches continue")
 	require.True(t, s.statusOf(1).Ready, "a leader forwards nothing")
 
 	s.setForwardLink(3, 1, false)

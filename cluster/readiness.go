@@ -9,8 +9,8 @@ package cluster
 //   - A leader is ready once it has applied an entry of its own term, as long as at most
 //     readyLagMax committed entries wait to be applied.
 //   - A follower or learner is ready once a check has completed within readyTimeoutElections, as
-//     long as that repeats every readyIntervalElections. It must also know a leader, have
-//     applied an entry of that leader's term, and be able to forward writes (see forwardLinks).
+//     long as that repeats every readyIntervalElections. It must also know a leader, and have
+//     applied an entry of that leader's term. Status.Ready also needs a link for forwarding writes.
 //
 // So a single node is ready once it has elected itself. Without a quorum no check completes and
 // soon no leader is known, so no node is ready. A node that installs a snapshot is not ready until
@@ -94,9 +94,6 @@ func (n *Node) isReady() bool {
 		return n.commit-n.machine.Applied() <= uint64(n.knobs.ReadyLagEntries.Or(readyLagMax))
 	}
 	if own, _ := n.members.Find(n.config.ID); own.isUnfinishedSuccessor() {
-		return false
-	}
-	if n.CannotForward() {
 		return false
 	}
 	r := &n.readiness

@@ -20,10 +20,11 @@ type Status struct {
 	Peers      []PeerStatus // on a leader only; sorted by id
 	Pending    int          // proposals without a reply
 	Reads      int          // reads without a reply
-	// Ready is true if a leader is known and the node keeps up with it; see readiness.
-	Ready        bool
-	DataBytesMax int64
-	DiskLow      bool
+	// KeepsUp is true if a leader is known and the node keeps up with it; see readiness. That is
+	// enough for reads and watches. Ready is the same, unless CannotForward is set.
+	KeepsUp, Ready bool
+	DataBytesMax   int64
+	DiskLow        bool
 	// AppendNanos is how long the oldest write to the log has been waiting for the disk, or 0.
 	// DiskHangs is true if that wait has reached hangElections election timeouts. The node then
 	// does not campaign, and gives up leadership if the other voters form a quorum without it.
@@ -110,13 +111,14 @@ func (n *Node) Status() Status {
 		ID: n.config.ID, Role: n.role, Epoch: n.config.Epoch,
 		FirstIndex: first, LastIndex: n.log.lastDurable, Commit: n.commit, Applied: n.machine.Applied(),
 		Snapshot: n.log.snapshot.Index, Membership: n.members.clone(), Pending: queues.Proposals, Reads: queues.Reads,
-		Ready: n.isReady(), DataBytesMax: n.config.DataBytesMax, DiskLow: n.diskLow,
+		KeepsUp: n.isReady(), DataBytesMax: n.config.DataBytesMax, DiskLow: n.diskLow,
 		AppendNanos: int64(n.appendTicks()) * n.config.TickNanos, DiskHangs: n.isDiskHung(),
 		Founding: n.isFounding(), HandOvers: n.health.handOvers, LastHandOver: n.health.lastHandOver,
 		HandOverPauseNanos: n.health.pause.leftNanos, Contradictions: n.contradictions(),
 		ShedsLoad:  n.health.shedding.stage > sheddingDue,
 		StallNanos: n.stallNanos(), Resignations: n.stall.resignations, CannotForward: n.CannotForward(),
 	}
+	s.Ready = s.KeepsUp && !s.CannotForward
 	for _, verdict := range n.health.slow {
 		s.Slow = append(s.Slow, verdict.SlowNode)
 	}

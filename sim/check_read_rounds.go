@@ -117,15 +117,15 @@ func (c *readRounds) recordEvents(p *process, events []cluster.Event, e *cluster
 // checkReady verifies that a node says that it is ready exactly if it keeps up with its leader.
 func (c *readRounds) checkReady(p *process, s *cluster.Status, e *cluster.Effects, ticks int64) {
 	own, _ := s.Membership.Find(p.id)
-	current := own.Predecessor == 0 && !own.BecomesVoter && (c.off && s.Ready || !c.off && ticks < c.readyUntil)
+	current := own.Predecessor == 0 && !own.BecomesVoter && (c.off && s.KeepsUp || !c.off && ticks < c.readyUntil)
 	if s.Role.State == cluster.Leader {
 		current = s.Commit-s.Applied <= uint64(p.knobs().ReadyLagEntries.Or(1000))
 	}
-	if s.CannotForward && p.links[p.w.numberOf(s.Role.Leader)-1].forwardDown == s.Role.Leader {
-		current = false // the readinessChecker verifies that this is noticed in time
+	if s.Ready != s.KeepsUp && p.links[p.w.numberOf(s.Role.Leader)-1].forwardDown != s.Role.Leader {
+		p.w.fail("readiness", "n%d is not ready, though it keeps up and can forward writes", p.number)
 	}
-	if s.Ready != (current && s.Role.Leader != 0 && e.Install.Index == 0 && !p.node.Machine().Released() &&
+	if s.KeepsUp != (current && s.Role.Leader != 0 && e.Install.Index == 0 && !p.node.Machine().Released() &&
 		p.w.checks.committed[s.Applied].id.term == s.Role.Term) {
-		p.w.fail("readiness", "n%d is wrong in saying that it keeps up with its leader: %v", p.number, s.Ready)
+		p.w.fail("readiness", "n%d is wrong in saying that it keeps up with its leader: %v", p.number, s.KeepsUp)
 	}
 }

@@ -89,7 +89,7 @@ func (h *etcdHubWatcher) Close() {
 
 // endWatchesIfUnready ends the watches of a node that has lagged or had no leader for too long.
 func (s *etcdServer) endWatchesIfUnready() {
-	if p := s.p; len(s.watchers) > 0 && p.watchServer.unready.Over(p.clock.now(p.w.now), s.node.Status().Ready) {
+	if p := s.p; len(s.watchers) > 0 && p.watchServer.unready.Over(p.clock.now(p.w.now), s.node.Status().KeepsUp) {
 		for _, h := range s.watchers {
 			h.unready = !h.local
 			h.call.wake(0)

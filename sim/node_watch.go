@@ -294,7 +294,7 @@ func onStreamKeepAlive(w *World, ev *event) {
 		s.close()
 		return
 	}
-	if !p.isRunning(ev.b) || p.paused == 0 && p.watchServer.unready.Over(p.clock.now(w.now), p.node.Status().Ready) ||
+	if !p.isRunning(ev.b) || p.paused == 0 && p.watchServer.unready.Over(p.clock.now(w.now), p.node.Status().KeepsUp) ||
 		w.network.cut[0][p.number]+w.network.cut[p.number][0] > 0 {
 		s.drop()
 		return

@@ -692,3 +692,8 @@ func TestErrorTexts(t *testing.T) {
 		require.NotEmpty(t, refusedAdvice(r))
 	}
 }
+
+func TestAnUnknownTransferDoesNotAdviseToReadAKey(t *testing.T) {
+	err := &UnknownError{Operation: "leader transfer"}
+	require.Contains(t, err.Error(), "check the cluster's state before you try again")
+}

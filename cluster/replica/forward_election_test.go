@@ -99,3 +99,26 @@ func TestAFullFollowerRefusesAsOverloaded(t *testing.T) {
 		require.Equal(t, cluster.ReasonOverloaded, g.requests[openMax].reply.Reason)
 	})
 }
+
+// The client should try another node, instead of waiting for its deadline.
+func TestAWriteIsRefusedOnceTheForwardingLinkHasBeenDownForLong(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		g := newLeaseGroup(t)
+		leader := g.members[0].replica.Role().Leader
+		follower := g.members[leader%3]
+		follower.inbox.Event(cluster.Event{Kind: cluster.EventForwardLink, Peer: leader, Failed: true})
+		write := follower.write(kv.Put)
+		run := func(nanos int64) {
+			g.run(nanos, func(*raftpb.Message) bool { return false }, func() {
+				for len(g.forwards) > 0 {
+					g.pass(0)
+				}
+			})
+		}
+		run(5 * election)
+		require.Nil(t, write.reply, "the link may come back")
+		run(2 * election)
+		require.NotNil(t, write.reply)
+		require.Equal(t, cluster.Refused, write.reply.Outcome)
+	})
+}
