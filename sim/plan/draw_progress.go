@@ -10,10 +10,13 @@ func (d *generator) drawProgress(focused bool) {
 	if slices.ContainsFunc(p.Faults, func(f Fault) bool { return f.Do == Rolling }) {
 		return
 	}
-	if d.Below(8) == 0 && !focused {
+	if d.Below(5) == 0 && !focused {
 		f := d.drawPartialFault()
-		f.At, f.For = d.duration(0, p.Safety/2), d.duration(0, 16*election)
+		f.At, f.For = d.duration(0, p.Safety/2), d.duration(4*election, 16*election)
 		d.addFault(f)
+		if d.Below(2) == 0 { // a leader of three nodes must then stay
+			d.addFault(Fault{At: f.At, For: f.For, Do: Isolate, Node: Follower})
+		}
 	}
 	switch d.Below(4) {
 	case 0:

@@ -1,7 +1,7 @@
 # With the bug defragmentation-drops-the-lease of sim/bugs (defragmentation copies a version that shares its value, without its lease)
 # this run fails the check "panic, under seed 203".
 version: 1
-seed: 202
+seed: 203
 profile: standard
 nodes: 2
 safety: 13s

@@ -1,7 +1,7 @@
 # With the bug etcd-deferred-range-compacted of sim/bugs (a range of the newest revision fails as compacted if a compaction comes while its keys are measured)
 # this run fails the check "etcd, under seed 28".
 version: 1
-seed: 2
+seed: 28
 profile: standard
 nodes: 1
 safety: 6s

@@ -1,7 +1,7 @@
 # With the bug etcd-stream-moves-on of sim/bugs (each message of a RangeStream is read at the newest revision)
 # this run fails the check "etcd, under seed 232".
 version: 1
-seed: 231
+seed: 232
 profile: etcd
 nodes: 5
 safety: 9.003s

@@ -1,7 +1,7 @@
 # With the bug lost-end-record-accepted of sim/bugs (a node starts without the record of its log's end)
 # this run fails the check "rot, under seed 440".
 version: 1
-seed: 435
+seed: 440
 profile: standard
 nodes: 5
 safety: 14s

@@ -1,7 +1,7 @@
 # With the bug merged-leaf-counts-deleted-keys of sim/bugs (two leaves are merged without the right one's marks of deleted keys)
 # this run fails the check "state, under seed 67".
 version: 1
-seed: 66
+seed: 67
 profile: standard
 nodes: 5
 spares: 1

@@ -1,7 +1,7 @@
 # With the bug value-across-chunks of sim/bugs (a restore keeps the start of a value in its chunk, whose buffer is reused for the rest)
 # this run fails the check "restore, under seed 54".
 version: 1
-seed: 51
+seed: 54
 profile: standard
 nodes: 3
 safety: 5.452854s
