@@ -1,6 +1,7 @@
 package simnet
 
 import (
+	"slices"
 	"syscall"
 	"time"
 
@@ -19,12 +20,23 @@ func (n *Network) Block(l network.Link, largeSince time.Time) {
 	defer n.mu.Unlock()
 	n.blocked = append(n.blocked, l)
 	for _, c := range n.conns {
-		if !c.accepted && c.link() == l && !c.sentLargeAt.Before(largeSince) {
+		if c.matches(l, largeSince) {
 			c.blocked, c.peer.blocked = true, true
 			c.reschedule()
 			c.peer.reschedule()
 		}
 	}
+}
+
+// HasSentLarge reports whether Block with these arguments would affect an open connection.
+func (n *Network) HasSentLarge(l network.Link, since time.Time) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return slices.ContainsFunc(n.conns, func(c *conn) bool { return c.matches(l, since) })
+}
+
+func (c *conn) matches(l network.Link, largeSince time.Time) bool {
+	return !c.accepted && c.link() == l && !c.sentLargeAt.Before(largeSince)
 }
 
 // Unblock admits new connections again, and resets those that Block has affected.

@@ -5,12 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/network"
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/recipes"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
@@ -118,8 +120,17 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 	marked, etcd := time.Now(), c.open(wayEtcd, Admin)
 	defer etcd.Close()
 	c.eventually(partialCheck, "a large write fails", func(ctx context.Context) error {
-		_, err := etcd.Do(ctx, put(partialPrefix+"mark", large), faulty)
-		return err
+		if _, err := etcd.Do(ctx, put(partialPrefix+"mark", large), faulty); err != nil {
+			return err
+		}
+		time.Sleep(2 * time.Duration(c.Config.Raft.Tick)) // until the nodes have published their status
+		leader = c.awaitLeader(partialCheck)
+		for _, l := range c.linksFrom(leader) {
+			if !c.Network.HasSentLarge(l, marked) {
+				return fmt.Errorf("node %d got it from another leader, or in a snapshot", l.To)
+			}
+		}
+		return nil
 	})
 	c.Logf("partial fault: n%d %s; n%d leads; Go clients have %q; values have %d bytes",
 		faulty, fault, leader, routes, len(value))
@@ -200,17 +211,19 @@ func (c *Clients) openGoThrough(route string, first int) *client.Client {
 	return g
 }
 
-// awaitLeader waits until all nodes are ready, and returns the one that leads.
+// awaitLeader waits until all nodes are ready and have the leader's entire log, and returns that
+// leader. A follower that lags might need a snapshot, and so be no part of a healthy quorum.
 func (c *Clients) awaitLeader(check string) int {
 	leader := 1
 	c.eventually(check, "the cluster is not healthy", func(context.Context) error {
-		err := errors.New("no node leads")
+		err := errors.New("no leader has replicated its entire log")
 		for node := 1; node <= len(c.Nodes); node++ {
 			s := c.Status(node)
 			if !s.Ready {
 				return fmt.Errorf("node %d is not ready", node)
 			}
-			if s.Role.Leader == s.ID {
+			lags := func(p cluster.PeerStatus) bool { return p.Match < s.LastIndex }
+			if s.Role.State == cluster.Leader && !slices.ContainsFunc(s.Peers, lags) {
 				leader, err = node, nil
 			}
 		}
