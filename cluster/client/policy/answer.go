@@ -73,7 +73,10 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 		op.markRefused(a.Reason)
 	}
 	leave := a.Reason.Next() == outcome.Elsewhere || timedOut
-	if leave {
+	// Overload begins no series of failures, but continues one: the queue of a node that can't
+	// forward fills with the attempts that have failed.
+	stillFails := a.Reason == ReasonOverloaded && op.sentAt < c.redials[op.lastNode].failingUntil
+	if leave || stillFails {
 		c.noteFailure(now, op, a.Reason)
 	}
 	if leave && !hinted {

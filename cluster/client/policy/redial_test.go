@@ -92,6 +92,17 @@ func TestSuccessesDoNotHideASeriesOfFailures(t *testing.T) {
 	require.False(t, again)
 }
 
+func TestOverloadContinuesASeriesOfFailuresButBeginsNone(t *testing.T) {
+	for first, dials := range map[Answer]bool{LostAnswer(): true, refusedAs(ReasonOverloaded): false} {
+		c := newRedialClient(t, 1)
+		c.attempt(Operation{Kind: Write}, 300*millisecond, first)
+		for range 10 {
+			c.attempt(Operation{Kind: Write}, 100*millisecond, refusedAs(ReasonOverloaded))
+		}
+		require.Equal(t, dials, c.dials())
+	}
+}
+
 func TestRareFailuresCauseNoTrialConnection(t *testing.T) {
 	c := newRedialClient(t, 1)
 	for range 10 {
