@@ -4,8 +4,8 @@
 // connection to any API (see Ways), which may cancel calls and enlarge values. The other workloads
 // are drawn from the table all, and each has a file of its name.
 //
-// A check during the faults judges only answers. Time is judged after Stop, when all faults have
-// ended.
+// A check during the faults judges only answers. Time is judged after Stop, when the plan's faults
+// have ended.
 package workloads
 
 import (

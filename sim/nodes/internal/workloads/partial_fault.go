@@ -123,7 +123,7 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 		if _, err := etcd.Do(ctx, put(partialPrefix+"mark", large), faulty); err != nil {
 			return err
 		}
-		time.Sleep(2 * time.Duration(c.Config.Raft.Tick)) // until the nodes have published their status
+		time.Sleep(2 * time.Duration(c.Config.Raft.Tick)) // until Status shows the write
 		leader = c.awaitLeader(partialCheck)
 		for _, l := range c.linksFrom(leader) {
 			if !c.Network.HasSentLarge(l, marked) {
@@ -175,7 +175,7 @@ func (c *Clients) probe(who string, try func(context.Context) error) bool {
 			outage += time.Since(began)
 		}
 		if outage > bound {
-			c.failf(partialCheck, "%s has not served or been served for %v: %v", who, bound, err)
+			c.failf(partialCheck, "%s has failed for %v: %v", who, bound, err)
 			return false
 		}
 	}

@@ -108,7 +108,8 @@ func (c *Clients) checkSilence(r *rand.Rand) {
 	}
 	bound := c.elections(silenceElections)
 	for end := time.Now().Add(bound); time.Now().Before(end); time.Sleep(100 * time.Millisecond) {
-		if c.Status(leader).Resignations > resignations { // the next leader's entry would hide the stall
+		// The first entry of the next leader would hide the stall.
+		if c.Status(leader).Resignations > resignations {
 			c.failf(check, "after a brief fault, node %d has committed nothing until it resigned", leader)
 			return
 		}
