@@ -154,6 +154,7 @@ func (c *replacementChecker) checkCommit(e *raftpb.Entry, b *kv.Batch) {
 // checkSuccessorAdded verifies that the log adds a successor only for a permitted cause.
 func (c *replacementChecker) checkSuccessorAdded(e *raftpb.Entry, r *numberRecord, m *cluster.Member) {
 	w := c.w
+	proven := slices.ContainsFunc(w.successors, func(s successor) bool { return s.instance == m.Instance && s.proven })
 	switch unfinished := r.isVoter && !r.votes; {
 	case r.holder == 0 || r.successor != 0:
 		w.fail("replacement", "entry %d adds n%d, whose node is no member, or has a successor", e.GetIndex(), m.ID)
@@ -164,7 +165,7 @@ func (c *replacementChecker) checkSuccessorAdded(e *raftpb.Entry, r *numberRecor
 			e.GetIndex(), m.ID, w.checks.model.Settings.Version)
 	case r.marked || unfinished:
 		w.probe(probeReplacedOnRequest)
-	case w.plan.Replacement == plan.AutomaticReplacement && w.findSuccessor(m.ID).proven:
+	case w.plan.Replacement == plan.AutomaticReplacement && proven:
 		w.probe(probeReplacedAutomatically)
 	default:
 		w.fail("replacement", "entry %d adds n%d, whose replacement needs an operator's request", e.GetIndex(), m.ID)

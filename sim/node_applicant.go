@@ -90,7 +90,7 @@ func (p *process) apply(failure error, cause peering.Cause, proven bool) {
 	}
 	p.applicant, p.paused, p.busyNode, p.suspended = a, 0, 0, 0
 	id := a.Identity().Node
-	w.successors = append(w.successors, successor{id: id, p: p, proven: proven})
+	w.successors = append(w.successors, successor{id: id, instance: want.Instance, p: p, proven: proven})
 	p.emitApplicant("applies, since its directory is " + cause.String())
 	if !p.observeDirectory() {
 		return

@@ -4,12 +4,15 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster"
 )
 
 // successor is the raft id with which a process has applied to replace a node.
 type successor struct {
-	id uint64
-	p  *process
+	id       uint64
+	instance cluster.Instance // two applicants may have the same id
+	p        *process
 	// proven is set if its old directory is damaged, or has never held a membership.
 	proven bool
 }
