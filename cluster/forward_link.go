@@ -1,11 +1,8 @@
 package cluster
 
-// forwardDownElections is for how many election timeouts a node stays ready without a link on which
-// it can forward writes to the leader.
-const forwardDownElections = 6
-
 // forwardLinks tracks whether the driver can forward writes. The readiness check can't show that,
-// because ReadIndex uses the connection of the heartbeats.
+// because ReadIndex uses the connection of the heartbeats. Without a link to the leader, a node
+// stays ready for as long as a stalled leader waits at first.
 type forwardLinks struct {
 	down map[uint64]bool // by peer; never iterated
 	// downTicks counts the ticks with a leader since the link to a leader was last up. An election
@@ -25,5 +22,5 @@ func (f *forwardLinks) onTick(leader uint64) {
 // CannotForward returns Status.CannotForward, without the cost of a Status.
 func (n *Node) CannotForward() bool {
 	f := &n.forwardLinks
-	return f.down[n.role.Leader] && f.downTicks >= forwardDownElections*uint64(n.config.ElectionTicks)
+	return f.down[n.role.Leader] && f.downTicks >= n.initialPatienceTicks()
 }

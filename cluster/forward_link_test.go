@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const forwardDownTicks = forwardDownElections * electionTicks
+const forwardDownTicks = stallTicks
 
 func (s *hangScenario) setForwardLink(from, to uint64, down bool) {
 	s.step(from, Event{Kind: EventForwardLink, Peer: to, Failed: down})

@@ -319,7 +319,7 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 		}
 		n.acks.requestLogCheck(m)
 		n.reportMemory(m)
-		n.reportUnfit(m)
+		n.reportFitness(m)
 	}
 	n.assertMaySend(m)
 	n.effects.Messages = append(n.effects.Messages, m)

@@ -12,7 +12,8 @@ import (
 // as with a wrong MTU or a firewall. Raft would keep such a leader permanently. So a leader is
 // stalled while it has uncommitted entries, and no quorum makes progress with them. If the other
 // voters could form a quorum without it, it steps down, and lets them campaign first. Otherwise it
-// stays, because it can still serve reads.
+// stays, because it can still serve reads. The same holds if a quorum can't forward writes to it:
+// it may then have nothing to commit, and would be the only ready node.
 //
 // A transfer, as for a hung disk (disk_hang.go), is not possible: no follower has the entire log.
 // Timing the commit itself would depose a leader whose link is merely slow, and its successor would
@@ -40,12 +41,12 @@ const (
 
 // stallDetector decides when a leader resigns because nothing commits. Times are in ticks.
 type stallDetector struct {
-	voters []voterProgress // empty unless this node leads; at most one element for each member
-	commit uint64          // the commit index at the last tick
-	// progressAt is when a quorum last made progress, or had nothing to do. neededAt is when the
-	// other voters last could not have replaced this leader.
-	progressAt, neededAt uint64
-	appendLinkDown       map[uint64]bool // this node's own links, by peer; never iterated
+	voters         []voterProgress // empty unless this node leads; at most one element for each member
+	commit         uint64          // the commit index at the last tick
+	progressAt     uint64          // when a quorum last made progress, or had nothing to do
+	reachableAt    uint64          // when the voters that can't forward writes were last no quorum
+	neededAt       uint64          // when the other voters last could not have replaced this leader
+	appendLinkDown map[uint64]bool // this node's own links, by peer; never iterated
 
 	resignations uint64
 	doublings    int    // of the patience
@@ -57,9 +58,8 @@ type stallDetector struct {
 type voterProgress struct {
 	id, match  uint64
 	progressAt uint64
-	// fitUntil is when the voter's last heartbeat response stops counting. It is 0 if that response
-	// said that the voter is itself the cause of a delay.
-	fitUntil uint64
+	// flags are those of the voter's last heartbeat response, which arrived at respondedAt.
+	flags, respondedAt uint64
 	// failedSnapshots counts the transfers that have failed since the voter last acknowledged
 	// entries. After the first, a transfer is progress only while bytes arrive.
 	failedSnapshots int
@@ -77,7 +77,8 @@ func (s *stallDetector) voter(id uint64) *voterProgress {
 
 // onRole starts over after a change of term, leader or state.
 func (s *stallDetector) onRole(role Role, now uint64) {
-	s.voters, s.progressAt, s.neededAt, s.roleSince = s.voters[:0], now, now, now
+	s.voters, s.roleSince = s.voters[:0], now
+	s.progressAt, s.reachableAt, s.neededAt = now, now, now
 	if role.Leader != 0 {
 		s.deferUntil = 0
 	}
@@ -97,44 +98,53 @@ func (s *stallDetector) onSnapshotSent(peer uint64, failed bool) {
 	}
 }
 
-// reportUnfit marks a heartbeat response if another leader would commit no sooner with this node:
-// its disk has held up its acknowledgements for an election timeout, or its links for appends reach
-// no quorum without the leader. The mark is in Vote, which raft does not read in messages between
-// nodes. The health reports are no substitute: they are optional, and tolerate a much slower disk.
+// The flags that a follower sets in the field Vote of its heartbeat responses, which raft does not
+// read in messages between nodes. The health reports are no substitute: they are optional, and
+// tolerate a much slower disk.
+const (
+	// flagFit says that the follower could help another leader to commit. Earlier releases never
+	// set it, since they report neither a slow write nor their progress within an entry.
+	flagFit = 1 << iota
+	// flagCannotForward says that the follower's forwarding link to this leader is down.
+	flagCannotForward
+)
+
+// reportFitness sets the flags of a heartbeat response. A follower is not fit while it installs a
+// snapshot, is near its memory limit, has waited for its disk for an election timeout, or has links
+// for appends to no quorum without the leader.
 //
 // The links matter if the fault is the same at all nodes. With TLS, a link that a wrong MTU has
 // broken can't connect again. So each resignation would cost a node's links, until no leader could
 // commit its first entry, which reads need.
-func (n *Node) reportUnfit(m *raftpb.Message) {
-	voters, cut := n.conf.GetVoters(), 0
+func (n *Node) reportFitness(m *raftpb.Message) {
+	voters, cut, flags := n.conf.GetVoters(), 0, uint64(0)
 	for _, id := range voters {
 		if id != m.GetTo() && n.stall.appendLinkDown[id] {
 			cut++
 		}
 	}
-	lacksQuorum := cut > 0 && 2*(len(voters)-1-cut) <= len(voters)
-	if lacksQuorum || n.appendTicks() >= uint64(n.config.ElectionTicks) {
-		m.Vote = new(uint64(1))
+	reachesQuorum := 2*(len(voters)-1-cut) > len(voters)
+	takesEntries := !m.GetReject() && m.GetRejectHint() == 0 && n.appendTicks() < uint64(n.config.ElectionTicks)
+	if reachesQuorum && takesEntries {
+		flags |= flagFit
 	}
+	if n.forwardLinks.down[m.GetTo()] {
+		flags |= flagCannotForward
+	}
+	m.Vote = &flags
 }
 
-// noteFitness records from a heartbeat response whether a follower could help another leader to
-// commit. It can't while it installs a snapshot or is near its memory limit; see also reportUnfit.
+// noteFitness records the flags of a heartbeat response.
 func (n *Node) noteFitness(m *raftpb.Message) {
-	v := n.stall.voter(m.GetFrom())
-	if v == nil || m.GetTerm() != n.term {
-		return
-	}
-	v.fitUntil = 0
-	if !m.GetReject() && m.GetRejectHint() == 0 && m.GetVote() == 0 {
-		v.fitUntil = n.clock.ticks + responseElections*uint64(n.config.ElectionTicks)
+	if v := n.stall.voter(m.GetFrom()); v != nil && m.GetTerm() == n.term {
+		v.flags, v.respondedAt = m.GetVote(), n.clock.ticks
 	}
 }
 
-// resignIfStalled runs at each tick. It steps down if this leader has been stalled for as long as
-// its patience lasts, and the other voters could have replaced it during all that time. The pending
-// proposals are then reported as Unknown, because this node may not receive the next leader's
-// entries either.
+// resignIfStalled runs at each tick. It steps down if this leader has been stalled or out of
+// reach for as long as its patience lasts, and the other voters could have replaced it during all
+// that time. The pending proposals are then reported as Unknown, because this node may not receive
+// the next leader's entries either.
 func (n *Node) resignIfStalled() {
 	s, now := &n.stall, n.clock.ticks
 	patience := n.initialPatienceTicks() << s.doublings
@@ -145,10 +155,14 @@ func (n *Node) resignIfStalled() {
 		return
 	}
 	n.trackProgress()
-	if !n.isReplaceable() {
+	if !n.quorumReports(flagCannotForward) {
+		s.reachableAt = now
+	}
+	if !n.quorumReports(flagFit) {
 		s.neededAt = now
 	}
-	if now-max(s.progressAt, s.neededAt) < patience {
+	usefulAt := min(s.progressAt, s.reachableAt)
+	if now-max(usefulAt, s.neededAt) < patience {
 		return
 	}
 	s.resignations++
@@ -194,16 +208,16 @@ func (n *Node) trackProgress() {
 	s.progressAt = max(s.progressAt, times[(len(times)-1)/2])
 }
 
-// isReplaceable reports whether the other voters that respond, and don't report themselves unfit,
-// form a quorum.
-func (n *Node) isReplaceable() bool {
-	fit := 0
+// quorumReports reports whether the other voters that have lately responded with a flag form a
+// quorum.
+func (n *Node) quorumReports(flag uint64) bool {
+	count, ageMax := 0, responseElections*uint64(n.config.ElectionTicks)
 	for _, v := range n.stall.voters {
-		if r := n.health.reportOf(v.id); v.fitUntil > n.clock.ticks && (r == nil || r.fit) {
-			fit++
+		if v.flags&flag != 0 && n.clock.ticks-v.respondedAt < ageMax {
+			count++
 		}
 	}
-	return 2*fit > len(n.stall.voters)
+	return 2*count > len(n.stall.voters)
 }
 
 func (n *Node) initialPatienceTicks() uint64 {

@@ -76,8 +76,8 @@ func TestAStalledLeaderStaysIfNoOtherCouldDoBetter(t *testing.T) {
 			s.step(2, Event{Kind: EventAppendLink, Peer: 3, Failed: true})
 			s.lost = commandsFromNode1
 		},
-		"the disks of followers hang":   func(s *hangScenario) { s.hangs[2], s.hangs[3] = true, true },
-		"a follower is short of memory": func(s *hangScenario) { s.lost = withFullFollower },
+		"the disks of followers hang":         func(s *hangScenario) { s.hangs[2], s.hangs[3] = true, true },
+		"a follower is of an earlier release": func(s *hangScenario) { s.lost = withOlderFollower },
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newHangScenario(t, 3)
@@ -97,9 +97,20 @@ func TestAStalledLeaderStaysIfNoOtherCouldDoBetter(t *testing.T) {
 	}
 }
 
-func withFullFollower(m *raftpb.Message) bool {
+func TestAFollowerThatMayDropEntriesIsNotFit(t *testing.T) {
+	n := newHangScenario(t, 3).nodes[2].node
+	flags := func(m *raftpb.Message) uint64 {
+		n.reportFitness(m)
+		return m.GetVote()
+	}
+	require.EqualValues(t, flagFit, flags(&raftpb.Message{}))
+	require.Zero(t, flags(&raftpb.Message{Reject: new(true)}), "it installs a snapshot")
+	require.Zero(t, flags(&raftpb.Message{RejectHint: new(uint64(1))}), "it is near its memory limit")
+}
+
+func withOlderFollower(m *raftpb.Message) bool {
 	if m.GetType() == raftpb.MsgHeartbeatResp && m.GetFrom() == 2 {
-		m.RejectHint = new(uint64(1))
+		m.Vote = nil
 	}
 	return commandsFromNode1(m)
 }
@@ -180,6 +191,20 @@ func TestAShortElectionTimeoutLeavesTimeForReportsOfProgress(t *testing.T) {
 	require.Equal(t, Leader, s.state(1))
 	s.advanceTicks(2)
 	require.Equal(t, Follower, s.state(1))
+}
+
+// Large writes never reach a leader with a wrong MTU, so it has nothing to commit.
+func TestALeaderMakesWayIfAQuorumCannotForwardToIt(t *testing.T) {
+	s := newHangScenario(t, 3)
+	s.setForwardLink(2, 1, true)
+	s.advanceTicks(3 * stallTicks)
+	s.setForwardLink(3, 1, true)
+	s.advanceTicks(stallTicks)
+	require.Equal(t, Leader, s.state(1))
+	require.Zero(t, s.statusOf(1).StallNanos)
+	s.advanceTicks(3 * electionTicks)
+	require.NotContains(t, []uint64{0, 1}, s.leader(1))
+	require.True(t, s.statusOf(2).Ready && s.statusOf(3).Ready)
 }
 
 func TestAPausedLeaderCountsOneTick(t *testing.T) {

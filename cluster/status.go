@@ -33,7 +33,8 @@ type Status struct {
 	// StallNanos is for how long this leader has made no progress towards committing its entries.
 	// It is 0 until that has lasted for six election timeouts.
 	StallNanos int64
-	// Resignations counts how often this process has stepped down because of such a stall.
+	// Resignations counts how often this process has stepped down because of such a stall, or
+	// because a quorum could not forward writes to it.
 	Resignations uint64
 	// CannotForward is true while the node is not ready because its forwarding link to the leader
 	// is down.

@@ -40,7 +40,7 @@ func onAvailabilityCheck(w *World, _ *event) {
 		s.healthySet, s.stableSince, s.committed = set, w.now, w.checks.commitIndex()
 	}
 	candidates := healthy
-	if l != nil && (mayStall || l.permanentFault == plan.CutForward || l.shutdown != nil) {
+	if l != nil && (mayStall || l.shutdown != nil) {
 		// A leader with a partial fault may still commit. One that is shutting down serves writes
 		// until its successor has all entries.
 		candidates = append(slices.Clip(healthy), l)

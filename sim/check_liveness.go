@@ -181,7 +181,7 @@ func (w *World) pendingWork() string {
 // pendingNodeWork describes what the nodes have left to do, or returns "".
 func (w *World) pendingNodeWork() string {
 	l := w.leader()
-	if l == nil || l.mustResign() {
+	if l == nil || l.permanentFault != "" {
 		return "no leader"
 	}
 	s := l.node.Marks()

@@ -127,7 +127,7 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 		heard, voters := c.countActiveVoters(p, b, elections)
 		resigns = 2*heard > voters
 	}
-	c.checkResignation(p, b, e, resigns)
+	c.checkResignation(p, b, events, e, resigns)
 	c.checkElectionRestriction(p, b, events, e)
 	c.checkTermExchange(p, b, events, e)
 	c.checkLeaderLease(p, b, events, e)

@@ -11,27 +11,39 @@ var probeResignation = newProbe("stalled leader resigns", "a leader that committ
 // resign, and for which it must not campaign afterwards. It matches the value in package cluster.
 const patienceElections = 6
 
+// flagCannotForward is a flag of heartbeat responses; see docs/format/message.md.
+const flagCannotForward = 2
+
 // resignationState is what the protocolChecker tracks of a node's stalls. Times are in its ticks.
 type resignationState struct {
 	progressAt int64 // when it was last no leader, committed an entry, or had none to commit
 	deferUntil int64 // the end of its wait for a successor, or 0
+	cutOffAt   int64 // when a follower last said that it can't forward writes, or 0
 	count      int   // the resignations of this incarnation
 }
 
 // checkResignation verifies that a leader which hears from a quorum steps down only if nothing has
-// committed for long and the other voters are a quorum, and that it then lets them campaign first.
-// The parameter resigns is set if such a leader steps down in this step.
-func (c *protocolChecker) checkResignation(p *process, b *nodeState, e *cluster.Effects, resigns bool) {
+// committed for long or followers can't forward, and if the other voters are a quorum. It must then
+// let them campaign first. The parameter resigns is set if such a leader steps down in this step.
+func (c *protocolChecker) checkResignation(p *process, b *nodeState, events []cluster.Event, e *cluster.Effects,
+	resigns bool) {
 	r, elections, commit := &b.resignation, int64(c.w.plan.Node.ElectionTicks), p.node.Marks().Commit
 	if resigns {
 		heard, voters := c.countActiveVoters(p, b, patienceElections*elections)
-		if b.ticks-r.progressAt < patienceElections*elections || 2*(heard-1) <= voters {
+		stalled := b.ticks-r.progressAt >= patienceElections*elections
+		cutOff := r.cutOffAt != 0 && b.ticks-r.cutOffAt <= 2*elections
+		if (!stalled && !cutOff) || 2*(heard-1) <= voters {
 			c.w.fail("patience", "n%d resigns, though it has heard %d of %d voters, and waited only %d ticks for a commit",
 				p.number, heard, voters, b.ticks-r.progressAt)
 		}
 		c.w.probe(probeResignation)
 		c.w.availability.stalledSince = c.w.now // the others get the usual time for an election
 		r.count, r.deferUntil = r.count+1, b.ticks+patienceElections*elections
+	}
+	for i := range events {
+		if m := events[i].Message; m.GetType() == raftpb.MsgHeartbeatResp && m.GetVote()&flagCannotForward != 0 {
+			r.cutOffAt = b.ticks
+		}
 	}
 	if e.Role != nil && e.Role.Leader != 0 {
 		r.deferUntil = 0

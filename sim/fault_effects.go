@@ -56,17 +56,17 @@ var faultEffects = map[plan.Kind]faultEffect{
 	plan.Upgrade:   {reach: gracefulRestart},
 	plan.Downgrade: {reach: gracefulRestart},
 
-	plan.Drift:      {reach: timers},
-	plan.CutForward: {reach: timers},
+	plan.Drift: {reach: timers},
 
 	plan.Starve:    {reach: slowVictim, slowness: cluster.SlowCPU},
 	plan.DiskSlow:  {reach: slowVictim, slowness: cluster.SlowDisk},
 	plan.DiskPause: {reach: slowVictim, slowness: cluster.SlowDisk},
 	plan.Narrow:    {reach: slowVictim},
 
-	plan.Isolate:   {reach: lostVictim},
-	plan.MTU:       {reach: lostVictim},
-	plan.CutAppend: {reach: lostVictim},
+	plan.Isolate:    {reach: lostVictim},
+	plan.MTU:        {reach: lostVictim},
+	plan.CutForward: {reach: lostVictim},
+	plan.CutAppend:  {reach: lostVictim},
 
 	plan.Slow:       {reach: wholeCluster, slowness: cluster.SlowLink},
 	plan.Retransmit: {reach: wholeCluster, slowness: cluster.SlowLink},

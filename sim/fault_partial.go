@@ -16,8 +16,10 @@ type partialFault struct {
 	node uint64
 }
 
-// stallsLeader reports whether a leader with that kind of fault may be heard, and commit nothing.
-func stallsLeader(kind plan.Kind) bool { return kind == plan.MTU || kind == plan.CutAppend }
+// isPartial reports whether a kind of fault is a partial one.
+func isPartial(kind plan.Kind) bool {
+	return kind == plan.MTU || kind == plan.CutAppend || kind == plan.CutForward
+}
 
 // addPartialFault injects a partial fault at a process, until undo.
 func (n *network) addPartialFault(fault *plan.Fault, p *process) (undo func()) {
@@ -42,15 +44,19 @@ func (n *network) hasPartialFault(node uint64, kind plan.Kind) bool {
 	return slices.ContainsFunc(n.partial, func(f partialFault) bool { return f.Do == kind && f.node == node })
 }
 
-// mayStall reports whether an active fault would stall the process as leader.
+// mayStall reports whether the process has a partial fault, with which it may have to resign.
 func (p *process) mayStall() bool {
-	n := &p.w.network
-	return n.hasPartialFault(p.number, plan.MTU) || n.hasPartialFault(p.number, plan.CutAppend)
+	return slices.ContainsFunc(p.w.network.partial, func(f partialFault) bool { return f.node == p.number })
+}
+
+// cutsForwarding reports whether a CutForward fault hits the connections between two processes.
+func (n *network) cutsForwarding(a, b *process) bool {
+	return n.hasPartialFault(a.number, plan.CutForward) || n.hasPartialFault(b.number, plan.CutForward)
 }
 
 // canForwardTo reports whether the faults allow a connection for forwarded requests.
 func (p *process) canForwardTo(q *process) bool {
-	return p.canReach(q) && !p.w.network.hasPartialFault(p.number, plan.CutForward)
+	return p.canReach(q) && !p.w.network.cutsForwarding(p, q)
 }
 
 // reportAppendLinks notifies the node if a CutAppend fault has begun or ended. It runs at each

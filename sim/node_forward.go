@@ -7,7 +7,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/internal/peering"
-	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // This file is the wire for forwarded requests. The queues at both ends and the codecs are those of
@@ -152,8 +151,7 @@ func (t *pipe) write(from, to *process, packet []byte) (arrival int64) {
 // read repeats ev later, and closes the connection after linkSilenceMax.
 func (c *forwardConn) read(t *pipe, from, to *process, ev *event) (packet []byte, ok bool) {
 	w := from.w
-	lost := w.network.exceedsMTU(from.number, to.number, len(t.packets[0])) ||
-		w.network.hasPartialFault(c.from.number, plan.CutForward)
+	lost := w.network.exceedsMTU(from.number, to.number, len(t.packets[0])) || w.network.cutsForwarding(from, to)
 	if !lost && !w.network.isBlocked(from, to) && (to.paused == 0 || !to.isAlive()) {
 		packet, t.stalledSince = t.packets[0], 0
 		t.packets = slices.Delete(t.packets, 0, 1)

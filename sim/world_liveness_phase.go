@@ -43,7 +43,7 @@ func (w *World) endSilenceIfDone() {
 		return
 	}
 	done := w.pendingNodeWork() == "" && !slices.ContainsFunc(w.watchers, (*watcher).isBehind)
-	if l := w.leader(); done || (l != nil && l.mustResign()) {
+	if l := w.leader(); done || (l != nil && l.permanentFault != "") {
 		w.probe(probeSilence)
 		w.silent = false
 		w.disturbed.active--
@@ -53,16 +53,11 @@ func (w *World) endSilenceIfDone() {
 
 var probeSilence = newProbe("silence after the faults", "the nodes finished their work without any new request")
 
-// mustResign reports whether a permanent fault keeps the process from serving as leader.
-func (p *process) mustResign() bool {
-	return p.permanentFault != "" && p.permanentFault != plan.CutForward
-}
-
 // onNudgeLeader sends a write to a leader whose disk hangs permanently, or whose entries never
 // arrive. With reads alone the leader would never notice the fault and never resign.
 func onNudgeLeader(w *World, ev *event) {
 	if !slices.ContainsFunc(w.processes, func(p *process) bool {
-		return p.permanentFault == plan.DiskHang || stallsLeader(p.permanentFault)
+		return p.permanentFault == plan.DiskHang || isPartial(p.permanentFault)
 	}) {
 		return
 	}
@@ -71,7 +66,8 @@ func onNudgeLeader(w *World, ev *event) {
 	case l == nil || l.isWriting():
 	case l.permanentFault == plan.DiskHang:
 		o.Key = "k1"
-	case stallsLeader(l.permanentFault) && l.node.Marks().Commit == l.node.Marks().Last:
+	case l.permanentFault == plan.CutForward: // the followers report that
+	case isPartial(l.permanentFault) && l.node.Marks().Commit == l.node.Marks().Last:
 		o.Key, o.Target = strings.Repeat("k", plan.KeyBytesMax), plan.Leader
 	}
 	if o.Key != "" {

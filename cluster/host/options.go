@@ -6,13 +6,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/host/internal/config"
 	"github.com/lockstepdb/lockstep/cluster/server"
+	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )

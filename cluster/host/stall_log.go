@@ -13,15 +13,21 @@ import (
 type stallLog struct {
 	resignations           uint64
 	stalled, cannotForward bool
+	stalledAt              time.Time
 }
+
+// stallLogEvery is the least time between two warnings of a stall. With very slow disks, each write
+// would cause one.
+const stallLogEvery = 30 * time.Second
 
 // update logs what has changed since the last call. s must have node numbers.
 func (l *stallLog) update(log *slog.Logger, s *cluster.Status) {
-	stalled := s.StallNanos > 0
+	stalled := s.StallNanos > 0 && (l.stalled || time.Since(l.stalledAt) >= stallLogEvery)
 	switch {
 	case s.Resignations > l.resignations:
-		log.Warn("this leader stepped down because nothing committed: " + statustext.StallAdvice)
+		log.Warn("this leader stepped down because writes did not get through: " + statustext.StallAdvice)
 	case stalled && !l.stalled:
+		l.stalledAt = time.Now()
 		log.Warn("nothing commits, and this node remains the leader for now: "+statustext.StallAdvice,
 			"for", time.Duration(s.StallNanos))
 	case !stalled && l.stalled && s.Role.State == cluster.Leader:

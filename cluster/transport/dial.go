@@ -102,9 +102,7 @@ func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
 		grpc.WithTransportCredentials(t.clientCredentials(node)),
 		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(rawCodec{}),
 			grpc.MaxCallRecvMsgSize(repliesBytesMax), grpc.MaxCallSendMsgSize(FrameBytesMax)),
-		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
-			return t.dialSocket(ctx, node, address, k)
-		}),
+		grpc.WithContextDialer(dialSocket),
 		grpc.WithDisableServiceConfig(),
 		grpc.WithIdleTimeout(0),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveInterval, Timeout: peerSilenceMax}),
@@ -117,12 +115,8 @@ func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
 
 // dialSocket opens the TCP connection for either protocol. It ignores proxy settings in the
 // environment.
-func (t *Transport) dialSocket(ctx context.Context, node uint64, address string, k LinkKind) (net.Conn, error) {
-	conn, err := socket.Dial(ctx, new(net.Dialer), address, unacknowledgedMax)
-	if p := t.peer(node); p != nil && err == nil {
-		p.sockets[k].Store(&outboundSocket{conn: conn})
-	}
-	return conn, err
+func dialSocket(ctx context.Context, address string) (net.Conn, error) {
+	return socket.Dial(ctx, new(net.Dialer), address, unacknowledgedMax)
 }
 
 // openStream opens a gRPC stream and performs the handshake within handshakeTimeout. The stream

@@ -75,7 +75,7 @@ func (m *linkMonitor) onPong(payload []byte) {
 	if p.t.links == nil {
 		return
 	}
-	if p.hasProgress(payload) {
+	if hasProgress(payload) {
 		p.t.links.ObserveProgress(p.id)
 	}
 	if bulkUp != bulkWasUp || m.pongs == 1 {

@@ -3,7 +3,6 @@ package transport
 import (
 	"context"
 	"slices"
-	"sync/atomic"
 
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -19,7 +18,6 @@ type peer struct {
 	counters      *counters
 	drift         clockDrift
 	commitNotices commitNoticeDelay
-	sockets       [linkKinds]atomic.Pointer[outboundSocket]
 	t             *Transport
 	control       *link
 	bulk          *link

@@ -41,7 +41,7 @@ func (t *Transport) dialDirect(
 ) (s *directStream, err error) {
 	handshake, cancel := context.WithTimeoutCause(ctx, handshakeTimeout, errHandshakeTimeout)
 	defer cancel()
-	raw, err := t.dialSocket(handshake, node, address, k)
+	raw, err := dialSocket(handshake, address)
 	if err != nil {
 		return nil, err
 	}

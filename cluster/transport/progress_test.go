@@ -6,7 +6,6 @@ import (
 	"io"
 	"log/slog"
 	"net"
-	"runtime"
 	"slices"
 	"sync"
 	"testing"
@@ -178,37 +177,4 @@ func TestProgressIsReportedOnlyWhileALongTransferMoves(t *testing.T) {
 			return o.progressReports() == before
 		})
 	})
-}
-
-func TestProgressToAnEarlierReleaseIsWhatItsKernelAcknowledges(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux reports the acknowledged bytes")
-	}
-	t.Parallel()
-	p := &peer{counters: &counters{}}
-	l := listen(t)
-	defer l.Close()
-	sender, err := (&Transport{peers: map[uint64]*peer{2: p}}).dialSocket(t.Context(), 2, l.Addr().String(), Bulk)
-	require.NoError(t, err)
-	defer sender.Close()
-	receiver, err := l.Accept()
-	require.NoError(t, err)
-	defer receiver.Close()
-	p.counters[Bulk].connected.Add(1)
-	pong := encodePongTime(time.Hour)
-	require.False(t, p.hasProgress(pong), "the link is idle")
-	p.sockets[Snapshot].Store(&outboundSocket{conn: sender})
-	p.counters[Snapshot].connected.Add(1)
-	require.True(t, p.hasProgress(pong), "the receiver has all of a snapshot, and stores it")
-	require.False(t, p.hasProgress(append(pong, 0)), "a peer that reports progress knows better")
-
-	go func() { _, _ = sender.Write(make([]byte, 64<<20)) }()
-	for range 3 {
-		eventually(t, "bytes that are read are progress", func() bool {
-			_, err := io.CopyN(io.Discard, receiver, 64<<10)
-			require.NoError(t, err)
-			return p.hasProgress(pong)
-		})
-		eventually(t, "a full socket is no progress", func() bool { return !p.hasProgress(pong) })
-	}
 }

@@ -41,5 +41,5 @@ func (d *generator) drawPartialFault() Fault {
 	case 1:
 		return Fault{Do: CutAppend, Node: node}
 	}
-	return Fault{Do: CutForward, Node: Follower}
+	return Fault{Do: CutForward, Node: pick(d, Leader, Follower, Follower)}
 }

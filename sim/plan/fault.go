@@ -2,6 +2,7 @@ package plan
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -47,12 +48,14 @@ const (
 	// them. Messages, snapshots and forwarded requests wait in one queue.
 	Narrow Kind = "narrow"
 	// MTU [Node, Bytes, Stays] drops the appends, snapshots and forwarded requests that are larger
-	// than Bytes between Node and its peers, as a wrong MTU on its machine does. Heartbeats pass.
+	// than Bytes between Node and its peers, as a wrong setting of its machine does. Heartbeats
+	// pass. With Stays, Bytes is at most 1,024.
 	MTU Kind = "mtu"
 	// CutAppend [Node, Stays] drops the appends, acknowledgements and snapshots that Node sends, as
 	// a firewall does that has forgotten their connections. Heartbeats pass.
 	CutAppend Kind = "cut-append"
-	// CutForward [Node, Stays] is like CutAppend for the requests that Node forwards to the leader.
+	// CutForward [Node, Stays] cuts the connections for the requests that are forwarded by Node or
+	// to Node. Heartbeats and appends pass.
 	CutForward Kind = "cut-forward"
 	// Clog [Node, Peer] holds messages back, and delivers them together when the fault ends.
 	Clog Kind = "clog"
@@ -342,7 +345,7 @@ func (f *Fault) validate(p *Plan) error {
 		return fmt.Errorf("at %v for %v", f.At, f.For)
 	}
 	if f.Stays && !slices.Contains(permanentKinds, f.Do) {
-		return fmt.Errorf("needs no stays: only %v can", permanentKinds)
+		return errors.New("needs no stays: only crash, isolate, disk-hang, mtu, cut-append and cut-forward can")
 	}
 	if err := f.validateTrigger(); err != nil {
 		return err
@@ -351,8 +354,10 @@ func (f *Fault) validate(p *Plan) error {
 	case Partition:
 		return requires(len(f.Groups) > 0, "groups")
 	case Isolate, OneWay, Deaf, Pause, Busy, Suspend, Freeze, Crash, Stop, DiskHang, DiskLow, NoDescriptors,
-		SnapshotRots, ClientCut, Clog, Wipe, Upgrade, Downgrade, Rewind, CutAppend, CutForward:
+		SnapshotRots, ClientCut, Clog, Wipe, Upgrade, Downgrade, Rewind, CutAppend:
 		return f.validateTarget(p)
+	case CutForward:
+		return cmp.Or(requires(p.Clients.Forward, "a plan whose clients have forward: true"), f.validateTarget(p))
 	case MTU:
 		// The simulator sends a leader with this fault the longest key, so that it must resign.
 		return cmp.Or(requires(f.Bytes > 0 && (f.Bytes <= KeyBytesMax || !f.Stays),

@@ -26,6 +26,7 @@ func (p *Plan) completeShortPlan() error {
 	end := 7 * second
 	for i := range p.Faults {
 		end = max(end, p.Faults[i].At+p.Faults[i].For)
+		p.Clients.Forward = p.Clients.Forward || p.Faults[i].Do == CutForward
 	}
 	for i := range p.Operations {
 		end = max(end, p.Operations[i].At)

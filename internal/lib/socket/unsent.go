@@ -24,13 +24,3 @@ func Draining(c net.Conn) (ago time.Duration, ok bool) {
 	}
 	return ago, ok
 }
-
-// Acknowledged returns how many bytes the other side of c has acknowledged in total, and how many
-// are pending: written, but not acknowledged. It works only on Linux, for an open connection from
-// Wrap; otherwise ok is false.
-func Acknowledged(c net.Conn) (total, pending int64, ok bool) {
-	if s, wrapped := c.(*conn); wrapped {
-		_ = s.raw.Control(func(fd uintptr) { total, pending, ok = acknowledged(int(fd)) })
-	}
-	return total, pending, ok
-}

@@ -21,12 +21,3 @@ func draining(fd int) (ago time.Duration, ok bool) {
 	// acknowledge.
 	return time.Duration(max(info.Last_data_sent, info.Last_ack_recv)) * time.Millisecond, true
 }
-
-func acknowledged(fd int) (total, pending int64, ok bool) {
-	info, err := unix.GetsockoptTCPInfo(fd, unix.IPPROTO_TCP, unix.TCP_INFO)
-	if err != nil {
-		return 0, 0, false
-	}
-	queued, err := unix.IoctlGetUint32(fd, unix.SIOCOUTQ)
-	return int64(info.Bytes_acked), int64(queued), err == nil
-}
