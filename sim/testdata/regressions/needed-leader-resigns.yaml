@@ -3,8 +3,8 @@
 version: 1
 seed: 39
 profile: standard
-nodes: 2
-safety: 3.758s
+nodes: 3
+safety: 6.280919s
 liveness: 60s
 node:
   tick: 100ms
@@ -29,6 +29,9 @@ clients:
   deadline: 6s
   padding: 375
 faults:
-  - {at: 400ms, for: 3.47s, do: mtu, node: "2", bytes: 500}
+  - {at: 100ms, for: 646ms, do: clog, node: "3"}
+  - {at: 200ms, do: starve, node: "2", ppm: 1, period: 100ms}
+  - {at: 432ms, for: 3.472s, do: mtu, node: "2", bytes: 500}
+  - {at: 432ms, for: 3.472s, do: isolate, node: "3"}
 operations:
-  - {at: 570ms, client: 1, do: txn, key: k1, number: 110}
+  - {at: 577.398ms, client: 1, do: txn, key: k1, number: 110}
