@@ -32,8 +32,8 @@ type Config struct {
 	// ReadRetryTicks is the time after which an unanswered ReadIndex round is retried with a new
 	// context; default 4. A late response to the earlier round is still used.
 	ReadRetryTicks int
-	// ProgressNanos is the interval at which the driver delivers EventLinkProgress, or 0. A stalled
-	// leader waits for several of them, however short the election timeout is.
+	// ProgressNanos is the interval at which the driver delivers EventLinkProgress, or 0 if it
+	// delivers none. A stalled leader waits for several, however short the election timeout is.
 	ProgressNanos int64
 
 	// EntryBytesMax and EntryCommandsMax bound the size and the number of the commands that are

@@ -191,7 +191,8 @@ func (n *Node) trackProgress() {
 			v.match, v.progressAt, v.failedSnapshots = pr.Match, now, 0
 		}
 		awaitsSave := pr.Next < first && n.snapshots.saving != nil
-		receives := pr.State == tracker.StateSnapshot
+		// Without the driver's reports, a transfer is presumed to move.
+		receives := pr.State == tracker.StateSnapshot && n.config.ProgressNanos == 0
 		if pr.Match >= last || ((awaitsSave || receives) && v.failedSnapshots == 0) {
 			v.progressAt = now
 		}

@@ -145,8 +145,9 @@ func TestALeaderStaysWhileBytesReachAQuorum(t *testing.T) {
 	}
 }
 
-// Node 2 gets no entries, so the quorum needs node 3, which needs a snapshot.
-func TestASnapshotIsProgressUntilATransferFails(t *testing.T) {
+// newSnapshotScenario returns a scenario in which node 2 gets no entries, so that the quorum needs
+// node 3, which needs a snapshot.
+func newSnapshotScenario(t *testing.T) *hangScenario {
 	s := newHangScenario(t, 3)
 	s.lost = func(m *raftpb.Message) bool { return m.GetTo() == 3 }
 	for range 20 {
@@ -154,6 +155,23 @@ func TestASnapshotIsProgressUntilATransferFails(t *testing.T) {
 	}
 	s.lost = commandsFromNode1
 	s.write(1)
+	return s
+}
+
+func TestASnapshotIsProgressWhileTheDriverReportsThat(t *testing.T) {
+	s := newSnapshotScenario(t)
+	s.nodes[1].node.config.ProgressNanos = 1
+	for range 3 {
+		s.advanceTicks(stallTicks - 1)
+		s.step(1, Event{Kind: EventLinkProgress, Peer: 3})
+	}
+	require.Equal(t, Leader, s.state(1))
+	s.advanceTicks(stallTicks)
+	require.Equal(t, Follower, s.state(1))
+}
+
+func TestWithoutReportsASnapshotIsProgressUntilATransferFails(t *testing.T) {
+	s := newSnapshotScenario(t)
 	s.advanceTicks(3 * stallTicks)
 	require.Equal(t, "snapshot", s.statusOf(1).Peers[1].State)
 	require.Zero(t, s.statusOf(1).StallNanos)
