@@ -41,7 +41,7 @@ const (
 
 // stallDetector decides when a leader resigns because nothing commits. Times are in ticks.
 type stallDetector struct {
-	voters         []voterProgress // empty unless this node leads; at most one element for each member
+	voters         []voterProgress // empty unless this node leads
 	commit         uint64          // the commit index at the last tick
 	progressAt     uint64          // when a quorum last made progress, or had nothing to do
 	reachableAt    uint64          // when the voters that can't forward writes were last no quorum

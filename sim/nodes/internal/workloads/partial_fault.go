@@ -35,7 +35,7 @@ const (
 	cutOff       = "is cut off from its peers"
 	wrongMTU     = "loses large packets"
 	lostAppends  = "loses its append connections"
-	lostForwards = "loses its forwarding connection"
+	lostForwards = "loses its forwarding connections"
 )
 
 // The ways in which a Go client knows the cluster.
@@ -53,9 +53,6 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 	leader := c.awaitLeader(partialCheck)
 	fault, follower := draw(r, cutOff, wrongMTU, lostAppends, lostForwards), c.followerOf(r, leader)
 	faulty := draw(r, leader, follower)
-	if fault == lostForwards {
-		faulty = follower
-	}
 	routes := []string{draw(r, allAddresses, oneAddress)}
 	// A client can't follow a redirect through a balancer.
 	if c.Config.Server.Writes != "redirect" && c.Config.Server.FollowerReads {
@@ -114,14 +111,16 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 		})
 	}
 
-	// The fault begins at any moment between two keep-alives. A large write before it marks the
-	// connections that carry appends and forwarded writes. etcd's API never redirects.
+	// The fault begins at any moment between two keep-alives. A large write at each node before it
+	// marks the connections that carry appends and forwarded writes. etcd's API never redirects.
 	time.Sleep(time.Duration(r.Int64N(int64(lockTTL / 3))))
 	marked, etcd := time.Now(), c.open(wayEtcd, Admin)
 	defer etcd.Close()
 	c.eventually(partialCheck, "a large write fails", func(ctx context.Context) error {
-		if _, err := etcd.Do(ctx, put(partialPrefix+"mark", large), faulty); err != nil {
-			return err
+		for node := 1; node <= len(c.Nodes); node++ {
+			if _, err := etcd.Do(ctx, put(partialPrefix+"mark", large), node); err != nil {
+				return err
+			}
 		}
 		time.Sleep(2 * time.Duration(c.Config.Raft.Tick)) // until Status shows the write
 		leader = c.awaitLeader(partialCheck)
@@ -141,7 +140,7 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 			weather.Both(l.From, l.To, network.Condition{Cut: true})
 		case fault == wrongMTU:
 			weather.Both(l.From, l.To, network.Condition{PacketBytesMax: 1200})
-		case fault == lostAppends && faulty != leader:
+		case (fault == lostAppends && faulty != leader) || (fault == lostForwards && faulty == leader):
 			c.Network.Block(l.Back(), marked)
 		default:
 			c.Network.Block(l, marked)
