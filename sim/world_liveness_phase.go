@@ -61,7 +61,8 @@ func onNudgeLeader(w *World, ev *event) {
 	}) {
 		return
 	}
-	o := plan.Operation{Client: 1, Do: plan.Delete}
+	o := &plan.Operation{Client: 1, Do: plan.Delete}
+	k := &call{plan: o}
 	switch l := w.leader(); {
 	case l == nil || l.isWriting():
 	case l.permanentFault == plan.DiskHang:
@@ -69,11 +70,12 @@ func onNudgeLeader(w *World, ev *event) {
 	case l.permanentFault == plan.CutForward: // the followers report that
 	case isPartial(l.permanentFault) && l.node.Marks().Commit == l.node.Marks().Last:
 		o.Key, o.Target = strings.Repeat("k", plan.KeyBytesMax), plan.Leader
+		k.op.Sessionless = true // a session might be opened through a follower, whose link is stuck
 	}
 	if o.Key != "" {
 		w.nudges++
 		o.Number = nudgeNumbers + w.nudges
-		w.clients[0].begin(&call{plan: &o})
+		w.clients[0].begin(k)
 	}
 	w.reschedule(ev, w.electionTimeout())
 }
