@@ -90,7 +90,8 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 		b.ticks++
 		hungAtTick = b.ticks-b.diskHeardAt >= hangElections*elections
 	}
-	if !p.isWriting() || slices.ContainsFunc(events, func(e cluster.Event) bool {
+	idle := !p.isWriting() && c.w.now > p.persistReportAt // a Late fault may delay that report
+	if idle || slices.ContainsFunc(events, func(e cluster.Event) bool {
 		return e.Kind == cluster.EventPersisted
 	}) {
 		b.diskHeardAt = b.ticks
