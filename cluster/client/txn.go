@@ -187,7 +187,7 @@ type TxnResult struct {
 	Results []OpResult
 	// ReadsUnavailable is true if the other fields are valid, but the field Results lacks some or
 	// all of the transaction's reads. Either the reads were too large, or an earlier attempt took
-	// effect and its reads can't be repeated.
+	// effect and its reads can't be repeated. OpResult.Deleted is such a read, and is then 0.
 	ReadsUnavailable bool
 }
 

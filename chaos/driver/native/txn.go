@@ -20,10 +20,17 @@ func (g *grpcClient) transact(ctx context.Context, t *history.Transaction, at in
 	if err != nil {
 		return history.Operation{Outcome: store.Answered(store.Answer{}, err).Outcome}, err
 	}
-	return history.Operation{Outcome: history.Done, Revision: r.Revision, Transaction: &history.Transaction{
-			Answered: true, Succeeded: r.Succeeded, ReadsUnavailable: r.ReadsUnavailable,
-			Results: resultsOf(r.Results)}},
-		nil
+	return history.Operation{Outcome: history.Done, Revision: r.Revision, Transaction: answerOf(r)}, nil
+}
+
+// answerOf converts the result of a transaction. It omits the results of the operations if reads
+// are unavailable, because the count of a delete may then be 0 instead of missing.
+func answerOf(r *kvpb.TxnResponse) *history.Transaction {
+	t := &history.Transaction{Answered: true, Succeeded: r.Succeeded, ReadsUnavailable: r.ReadsUnavailable}
+	if !r.ReadsUnavailable {
+		t.Results = resultsOf(r.Results)
+	}
+	return t
 }
 
 // requestOf converts a transaction of the history to its protobuf form.

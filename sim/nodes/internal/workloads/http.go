@@ -144,6 +144,9 @@ func (h *httpClient) Transact(ctx context.Context, o history.Operation, node int
 	if method != http.MethodPost {
 		result = history.StepResult{Succeeded: true, Results: []history.StepResult{result}}
 	}
+	if r.ReadsUnavailable {
+		result.Results = nil // the count of a delete may be 0 instead of missing
+	}
 	return history.Operation{Outcome: history.Done, Revision: r.Revision, Transaction: &history.Transaction{
 		Answered: true, Succeeded: result.Succeeded, Results: result.Results, ReadsUnavailable: r.ReadsUnavailable,
 	}}, nil
