@@ -71,9 +71,12 @@ func (c *Clients) runRequests(ctx context.Context) {
 			}
 			call, cancel := c.call(ctx)
 			if response, err := via.send(call, r.method, address, r.path, []byte(r.body), r.header...); err == nil {
-				body, _ := io.ReadAll(response.Body) // a part is checked, too
+				body, err := io.ReadAll(response.Body)
 				response.Body.Close()
-				c.checkResponse(r, response, string(body))
+				c.checkNoSecret("the response to "+r.line, fmt.Sprint(response.Header, string(body)))
+				if err == nil { // a body that is cut off may lack the reason for its status
+					c.checkResponse(r, response, string(body))
+				}
 			}
 			cancel()
 		}
@@ -81,7 +84,6 @@ func (c *Clients) runRequests(ctx context.Context) {
 }
 
 func (c *Clients) checkResponse(r request, response *http.Response, body string) {
-	c.checkNoSecret("the response to "+r.line, fmt.Sprint(response.Header, body))
 	if err := engine.Linked().Require(engine.MemberChanges); err != nil && strings.Contains(body, err.Error()) {
 		r.statuses = []int{http.StatusBadRequest}
 	}
