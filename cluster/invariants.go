@@ -156,6 +156,7 @@ func (n *Node) assertApplied() {
 		"the committed entries (%d, %d] wait only for the next Step or the disk", applied, n.commit)
 	if n.role.State == Leader && applied == n.log.lastCached() {
 		invariant.Equal(p.open, 0, "a leader that has applied its entire log has answered all commands")
+		invariant.Equal(len(p.inflight), 0, "a leader that has applied its entire log has no batch in flight")
 		invariant.Assert(max(p.confChangeTerm, p.leaderCommandTerm, p.largeDelete.term) < n.term,
 			"with its log applied, the leader of term %d awaits no membership change (%d), command (%d) or delete (%d)",
 			n.term, p.confChangeTerm, p.leaderCommandTerm, p.largeDelete.term)

@@ -44,15 +44,21 @@ func (t *logTime) takeMillis(now int64) (millis uint64) {
 }
 
 // batchTime returns the time on this node's clock up to which the next log entry may advance the
-// replicated clock, by which leases expire. The argument remaining holds the commands that stay
-// queued after that entry. The result is no later than their arrival, because otherwise a lease
-// could expire while its keep-alive waits in the queue. Nor is it before the arrival of the entry's
-// own keep-alives, so none of those is dated too early.
-func (n *Node) batchTime(remaining []queuedProposal) int64 {
-	if len(remaining) > 0 {
-		return remaining[0].arrived
+// replicated clock, by which leases expire. The entry holds commands, and remaining stay queued.
+//
+// The result is not before the arrival of the entry's own commands. Otherwise a keep-alive that has
+// overtaken older writes would be backdated, and its lease would expire early. Nor is it after the
+// arrival of a remaining keep-alive, whose lease could otherwise expire while it waits: no command
+// is queued ahead of a keep-alive that arrived before it.
+func (n *Node) batchTime(commands, remaining []queuedProposal) int64 {
+	if len(remaining) == 0 {
+		return n.clock.now
 	}
-	return n.clock.now
+	until := remaining[0].arrived
+	for i := range commands {
+		until = max(until, commands[i].arrived)
+	}
+	return until
 }
 
 // logTimeNanos is the longest that a leader waits for a client's write before it proposes an empty

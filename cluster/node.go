@@ -356,6 +356,7 @@ func (n *Node) onRole(soft *raft.SoftState) {
 	if led && next.State != Leader {
 		n.onLostLeadership()
 	}
+	n.proposals.onRole()
 	n.stall.onRole(next, n.clock.ticks)
 	n.leaderLease.invalidate()
 	n.restartReads()

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/internal/overload"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -29,6 +30,7 @@ type pendingProposal struct {
 	id uint64
 	// growth is the most bytes that the command can add to the stored data; see maxGrowth.
 	growth   int64
+	bytes    int // encoded size
 	answered bool
 	deadline uint64 // in ticks
 }
@@ -40,20 +42,28 @@ type proposedBatch struct {
 	first, last uint64 // sequence numbers, inclusive
 }
 
+// inflightBatch is a raft proposal, of one or more entries, that is not applied yet.
+type inflightBatch struct {
+	last  uint64 // sequence number of its last command
+	bytes int
+}
+
 // proposalQueue holds write requests from their arrival to their reply.
 //
 // Invariants: pending[i] has the sequence number next-len(pending)+i; batches are ordered by
-// sequence number and by term; deadlines never decrease along queue.
+// sequence number and by term; queue is in the order of arrival, except that keep-alives overtake.
 type proposalQueue struct {
 	queue       []queuedProposal
 	queuedBytes int // memory of the commands in queue
 	pending     []pendingProposal
 	next        uint64 // sequence number of the next command, from 1
 	batches     []proposedBatch
-	// inflight has an element for each raft proposal that is not completely answered: the sequence
-	// number of its last command. It has at most AppendsInflightMax elements.
-	inflight []uint64
-	open     int // number of pending proposals without a reply
+	// inflight holds at most AppendsInflightMax batches of the current term. A batch stays even if
+	// its callers have given up, because it still occupies the links and disks.
+	inflight   []inflightBatch
+	batchLimit batchLimit
+	overload   overload.Detector
+	open       int // number of pending proposals without a reply
 	// growth is the most bytes that all queued and pending commands can add to the stored data.
 	growth         int64
 	confChangeTerm uint64 // term in which a membership change is pending, or 0
@@ -162,11 +172,13 @@ func (n *Node) sessionBytesMax() int64 {
 // the bound for ordinary commands. Keep-alives and lease revocations get a quarter more: a lease
 // must not expire because other clients write too much, and a revocation frees resources.
 func QueueLimit(c *kv.Command, limit int) int {
-	if c != nil && (c.Kind == kv.KeepAlive || c.Kind == kv.RevokeLease) {
+	if c != nil && hasReservedRoom(c) {
 		return limit + limit/4
 	}
 	return limit
 }
+
+func hasReservedRoom(c *kv.Command) bool { return c.Kind == kv.KeepAlive || c.Kind == kv.RevokeLease }
 
 // maxGrowth returns an upper bound of what a command adds to kv.Machine.DataBytes. It uses the
 // encoded size, which exceeds that of the keys and values.
@@ -205,30 +217,37 @@ func (n *Node) propose() bool {
 	if n.isBatchTooSmall() {
 		return false
 	}
+	n.prioritizeKeepAlives()
 	if n.isLarge(&p.queue[0]) && n.applies.work > 0 && !waited {
 		p.deferLarge, n.effects.More = true, true
 		return false
 	}
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID)}
 	taken, bytes, work, first, since := 0, 0, 0, p.next, n.logTime
-	for taken < len(p.queue) && bytes < int(n.config.MessageBytesMax) &&
-		work < n.knobs.EntryWork.Or(entryWorkMax) && !n.largeDeletePending() {
+	for taken < len(p.queue) && n.batchHasRoom(bytes, work) && !n.largeDeletePending() {
 		e := n.nextEntry(p.queue[taken:])
 		commands, rest := p.queue[taken:taken+e.commands], p.queue[taken+e.commands:]
-		prop.Entries = append(prop.Entries, n.encodeEntry(commands, e.bytes, n.batchTime(rest)))
+		prop.Entries = append(prop.Entries, n.encodeEntry(commands, e.bytes, n.batchTime(commands, rest)))
 		if e.largeDelete {
 			p.largeDelete = p.batches[len(p.batches)-1]
 		}
 		taken, bytes, work = taken+e.commands, bytes+e.bytes, work+e.work
 	}
-	p.inflight = append(p.inflight, p.next-1)
-	if !n.submit(prop, taken, first) {
+	if n.submit(prop, taken, first) {
+		p.inflight = append(p.inflight, inflightBatch{last: p.next - 1, bytes: bytes})
+	} else {
 		n.logTime, p.largeDelete = since, proposedBatch{}
 	}
 	p.reuseEncodeBuffer(n.knobs.EncodeBufferBytes.Or(encodedKeptMax))
 	n.effects.More = n.effects.More || len(p.queue) > 0 && len(p.inflight) < n.config.AppendsInflightMax &&
 		n.appends.withEntries+1 < n.config.AppendsInflightMax
 	return true
+}
+
+// batchHasRoom reports whether a batch with that size and CPU cost may take more commands.
+func (n *Node) batchHasRoom(bytes, work int) bool {
+	return bytes < int(n.config.MessageBytesMax) && work < n.knobs.EntryWork.Or(entryWorkMax) &&
+		!n.proposals.batchLimit.isReached(bytes)
 }
 
 // canPropose reports whether the leader may propose another batch: fewer than
@@ -238,11 +257,6 @@ func (n *Node) canPropose() bool {
 	if n.largeDeletePending() {
 		return false
 	}
-	settled := 0
-	for settled < len(p.inflight) && p.inflight[settled] < p.next-uint64(len(p.pending)) {
-		settled++
-	}
-	p.inflight = p.inflight[:copy(p.inflight, p.inflight[settled:])]
 	return len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries < n.config.AppendsInflightMax
 }
 
@@ -285,7 +299,7 @@ func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 			commands: e.commands + 1, bytes: e.bytes + q.bytes,
 			work: e.work + q.cost.Work(), ranges: e.ranges + q.cost.Ranges,
 		}
-		if e.commands > 0 && (with.bytes > n.config.EntryBytesMax ||
+		if e.commands > 0 && (with.bytes > n.config.EntryBytesMax || n.proposals.batchLimit.isReached(e.bytes) ||
 			with.work > n.knobs.EntryWork.Or(entryWorkMax) || with.ranges > n.knobs.EntryRanges.Or(entryRangesMax)) {
 			break
 		}
@@ -315,7 +329,7 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raft
 	for i := range queue {
 		q := &queue[i]
 		commands = append(commands, q.command)
-		p.pending = append(p.pending, pendingProposal{id: q.id, growth: q.growth, deadline: q.deadline})
+		p.pending = append(p.pending, pendingProposal{id: q.id, growth: q.growth, bytes: q.bytes, deadline: q.deadline})
 	}
 	p.next += uint64(len(queue))
 	p.open += len(queue)
@@ -383,6 +397,12 @@ func (n *Node) settle(i int, r Reply) {
 	p.answered = true
 	n.proposals.open--
 	n.proposals.growth -= p.growth
+	switch r.Outcome {
+	case Done:
+		n.proposals.overload.Done(p.bytes)
+	case Unknown:
+		n.proposals.overload.Abandoned(p.bytes)
+	}
 	r.ID = p.id
 	n.reply(r)
 }
@@ -393,6 +413,11 @@ func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*k
 	p := &n.proposals
 	if sequence == p.largeDelete.first {
 		p.largeDelete = proposedBatch{}
+	}
+	p.overload.Advanced()
+	if len(p.inflight) > 0 && p.inflight[0].last < sequence+uint64(len(results)) {
+		p.batchLimit.onApplied(p.inflight[0].bytes, &n.config)
+		p.inflight = slices.Delete(p.inflight, 0, 1)
 	}
 	base := p.next - uint64(len(p.pending))
 	for i := range results {
@@ -465,6 +490,12 @@ func (n *Node) popSettled() {
 	p.batches = p.batches[gone:]
 }
 
+// onRole forgets the batches in flight and what they have shown, after a change of term, leader or
+// state. A leader proposes nothing before all entries of earlier terms are applied or replaced.
+func (p *proposalQueue) onRole() {
+	p.inflight, p.batchLimit, p.overload = p.inflight[:0], batchLimit{}, overload.Detector{}
+}
+
 // refuseQueued refuses all commands that are not in an entry yet.
 func (n *Node) refuseQueued(reason Reason) {
 	n.dropQueued(reason, func(*queuedProposal) bool { return true })
@@ -475,26 +506,27 @@ func (n *Node) dropQueued(reason Reason, drop func(*queuedProposal) bool) {
 	p := &n.proposals
 	kept := p.queue[:0]
 	for i := range p.queue {
-		q := p.queue[i]
-		if !drop(&q) {
-			kept = append(kept, q)
+		q := &p.queue[i]
+		if !drop(q) {
+			kept = append(kept, *q)
 			continue
 		}
 		p.queuedBytes -= q.memory()
 		p.growth -= q.growth
+		if reason == ReasonExpired || reason == ReasonCanceled {
+			p.overload.Abandoned(q.bytes)
+		}
 		n.refuse(q.id, reason)
 	}
 	clear(p.queue[len(kept):])
 	p.queue = kept
 }
 
-// expireProposals replies to the proposals whose deadline has passed. The queued ones are sorted by
-// deadline. The pending ones are not, because a membership change overtakes the queue.
+// expireProposals replies to the proposals whose deadline has passed. They are not sorted by
+// deadline, because keep-alives and membership changes overtake the queue.
 func (n *Node) expireProposals() {
 	p := &n.proposals
-	if len(p.queue) > 0 && p.queue[0].deadline <= n.clock.ticks {
-		n.dropQueued(ReasonExpired, func(q *queuedProposal) bool { return q.deadline <= n.clock.ticks })
-	}
+	n.dropQueued(ReasonExpired, func(q *queuedProposal) bool { return q.deadline <= n.clock.ticks })
 	for i := range p.pending {
 		if p.pending[i].deadline > n.clock.ticks {
 			continue

@@ -107,6 +107,8 @@ const (
 	flagFit = 1 << iota
 	// flagCannotForward says that the follower's forwarding link to this leader is down.
 	flagCannotForward
+	// flagDiskIdle says that the follower does not wait for its disk; see batchLimit.
+	flagDiskIdle
 )
 
 // reportFitness sets the flags of a heartbeat response. A follower is not fit while it installs a
@@ -130,6 +132,9 @@ func (n *Node) reportFitness(m *raftpb.Message) {
 	}
 	if n.forwardLinks.down[m.GetTo()] {
 		flags |= flagCannotForward
+	}
+	if n.isDiskIdle() {
+		flags |= flagDiskIdle
 	}
 	m.Vote = &flags
 }
@@ -212,13 +217,18 @@ func (n *Node) trackProgress() {
 // quorumReports reports whether the other voters that have lately responded with a flag form a
 // quorum.
 func (n *Node) quorumReports(flag uint64) bool {
-	count, ageMax := 0, responseElections*uint64(n.config.ElectionTicks)
+	count := 0
 	for _, v := range n.stall.voters {
-		if v.flags&flag != 0 && n.clock.ticks-v.respondedAt < ageMax {
+		if v.flags&flag != 0 && n.respondsLately(&v) {
 			count++
 		}
 	}
 	return 2*count > len(n.stall.voters)
+}
+
+// respondsLately reports whether the flags of a voter's last heartbeat response still count.
+func (n *Node) respondsLately(v *voterProgress) bool {
+	return v.respondedAt > 0 && n.clock.ticks-v.respondedAt < responseElections*uint64(n.config.ElectionTicks)
 }
 
 func (n *Node) initialPatienceTicks() uint64 {

@@ -101,7 +101,7 @@ func TestAFollowerThatMayDropEntriesIsNotFit(t *testing.T) {
 	n := newHangScenario(t, 3).nodes[2].node
 	flags := func(m *raftpb.Message) uint64 {
 		n.reportFitness(m)
-		return m.GetVote()
+		return m.GetVote() & flagFit
 	}
 	require.EqualValues(t, flagFit, flags(&raftpb.Message{}))
 	require.Zero(t, flags(&raftpb.Message{Reject: new(true)}), "it installs a snapshot")

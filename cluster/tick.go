@@ -39,6 +39,8 @@ func (n *Node) onTick(now, wall int64) {
 	n.campaignIfDue()
 	n.leaderLease.onTick(n.clock.ticks, n.config.ElectionTicks)
 	n.expireProposals()
+	n.refuseIfOverloaded()
+	n.timeLinks()
 	n.expireReads()
 	n.retryReads()
 	n.settleTransfer()

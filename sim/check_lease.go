@@ -1,7 +1,10 @@
 package sim
 
 import (
+	"slices"
+
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 // checkAcquired records that the client has acquired its lock with the fencing token fence,
@@ -81,8 +84,55 @@ func (c *protocolChecker) checkLogTime(p *process, term, millis uint64) {
 	b := &c.nodes[p.number-1]
 	b.logTime += int64(millis) * 1_000_000
 	if ahead := b.logTime - max(b.now, p.clock.now(c.w.now)); ahead > 0 {
-		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed since its election",
+		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed since its election "+
+			"or a keep-alive's arrival",
 			p.number, float64(ahead)/1e9)
+	}
+}
+
+// waitingKeepAlive is a keep-alive that a node has received, and has neither refused nor committed.
+type waitingKeepAlive struct {
+	request, lease uint64
+	arrived        int64 // on the node's clock
+}
+
+// trackKeepAlives records the keep-alives that arrive in a step, and forgets the refused ones.
+func (b *nodeState) trackKeepAlives(events []cluster.Event, replies []cluster.Reply) {
+	for i := range events {
+		if e := &events[i]; e.Kind == cluster.EventPropose && e.Command.Kind == kv.KeepAlive {
+			b.keepAlives = append(b.keepAlives, waitingKeepAlive{e.ID, e.Command.Lease, b.now})
+		}
+	}
+	for i := range replies {
+		if r := &replies[i]; r.Outcome == cluster.Refused {
+			b.keepAlives = slices.DeleteFunc(b.keepAlives, func(k waitingKeepAlive) bool { return k.request == r.ID })
+		}
+	}
+}
+
+// checkKeepAliveTimes follows checkLogTime, with the commands of the same entry. A lease must not
+// lose the time before its keep-alive arrived, so checkLogTime counts from that arrival on, and
+// fails if a later entry adds that time. Nor may the entry pass a keep-alive that still waits.
+func (c *protocolChecker) checkKeepAliveTimes(p *process, term uint64, commands []kv.Command) {
+	if p.role.State != cluster.Leader || p.role.Term != term {
+		return
+	}
+	const roundingNanos = 1_000_000
+	b := &c.nodes[p.number-1]
+	for i := range commands {
+		if commands[i].Kind != kv.KeepAlive {
+			continue
+		}
+		at := slices.IndexFunc(b.keepAlives, func(k waitingKeepAlive) bool { return k.lease == commands[i].Lease })
+		if at >= 0 {
+			b.logTime = max(b.logTime, b.keepAlives[at].arrived-roundingNanos)
+			b.keepAlives = slices.Delete(b.keepAlives, at, at+1)
+		}
+	}
+	if len(b.keepAlives) > 0 && b.logTime > b.keepAlives[0].arrived {
+		k := b.keepAlives[0]
+		c.w.fail("lease", "n%d takes %.3f s from lease %d: it has backdated a keep-alive, or passed one that waits",
+			p.number, float64(b.logTime-k.arrived)/1e9, k.lease)
 	}
 }
 

@@ -49,6 +49,7 @@ type nodeState struct {
 	// plus the time by which its log entries have since advanced the replicated clock that expires
 	// leases. Both are in nanoseconds.
 	now, logTime int64
+	keepAlives   []waitingKeepAlive // in the order of their arrival
 	rounds       readRounds
 	resignation  resignationState
 }
@@ -98,8 +99,9 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 	}
 	b.now = max(b.now, events[0].Now)
 	if e.Role != nil && e.Role.State == cluster.Leader {
-		b.logTime = b.now
+		b.logTime, b.keepAlives = b.now, nil
 	}
+	b.trackKeepAlives(events, e.Replies)
 	c.recordVoteRequests(p, b, events)
 	for _, m := range e.Messages {
 		switch m.GetType() {

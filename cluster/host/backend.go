@@ -16,6 +16,9 @@ var _ server.Backend = (*Host)(nil)
 // Submit passes requests to the node; see server.Backend.
 func (h *Host) Submit(requests ...*server.Request) { h.queue.submit(requests) }
 
+// Cancel says that no caller waits any more for a write that was passed to Submit.
+func (h *Host) Cancel(r *server.Request) { h.queue.update(func(i *replica.Inbox) { i.Cancel(r) }) }
+
 // Machine returns the state machine that serves reads. Until Run has recovered the state, and while
 // a received snapshot is being installed, the state machine holds no data and its method Released
 // returns true.

@@ -27,9 +27,10 @@ type Batch struct {
 	Tick     bool            // time has passed, even if there is no other input
 	// stop is true if a graceful stop begins with this batch.
 	stop            bool
-	more            bool  // requests were left for the next turn
-	canceledBackups []any // Request.Owner of each backup that was canceled
-	bytes           int   // size of the messages in Events
+	more            bool         // requests were left for the next turn
+	canceledBackups []any        // Request.Owner of each backup that was canceled
+	canceledWrites  map[any]bool // by Request.Owner; never iterated
+	bytes           int          // size of the messages in Events
 	// hungFollower is true if the node's disk hangs and the node is not the leader. Replica.Turn
 	// sets it, and it reaches the Inbox when the batch is passed to Take.
 	hungFollower bool
@@ -119,6 +120,18 @@ func (i *Inbox) GiveUp(owner any) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.canceledBackups = append(i.batch.canceledBackups, owner)
 	}
+}
+
+// Cancel says that no caller waits any more for the write whose Request.Owner is owner. The write
+// may still take effect, and still gets a Response. A later request with that owner is not affected.
+func (i *Inbox) Cancel(owner any) {
+	if i.reason != cluster.ReasonNone {
+		return
+	}
+	if i.batch.canceledWrites == nil {
+		i.batch.canceledWrites = map[any]bool{}
+	}
+	i.batch.canceledWrites[owner] = true
 }
 
 // BackupEnded stops counting a backup against BackupsMax. The driver calls it once for each

@@ -115,6 +115,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 		}
 		r.queueEvent(*e)
 	}
+	r.requests.cancelWrites(b.canceledWrites) // before their owners' next requests are accepted
 	for i := range b.Requests {
 		r.accept(&b.Requests[i])
 	}

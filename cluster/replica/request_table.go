@@ -1,6 +1,11 @@
 package replica
 
-import "github.com/lockstepdb/lockstep/cluster"
+import (
+	"cmp"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/overload"
+)
 
 // openRequest is a request that has no response yet.
 type openRequest struct {
@@ -93,6 +98,18 @@ func (t *requestTable) expired(now int64) []uint64 {
 		}
 	}
 	return t.expiredIDs
+}
+
+// cancelWrites shortens the deadlines of the writes of these owners. A write keeps its first
+// overload.WaitNanos, since some clients close their connection without waiting for the result.
+func (t *requestTable) cancelWrites(owners map[any]bool) {
+	for i := uint32(0); i < t.length && len(owners) > 0; i++ {
+		if e := t.at(i); e.Kind == Write && owners[e.Owner] {
+			deadline := e.began + overload.WaitNanos
+			e.Deadline = min(cmp.Or(e.Deadline, deadline), deadline)
+			t.earliest = min(cmp.Or(t.earliest, deadline), deadline)
+		}
+	}
 }
 
 // all returns the ids of all open requests, in a deterministic order.

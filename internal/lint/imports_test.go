@@ -111,7 +111,7 @@ func TestTheProductImportsNoTool(t *testing.T) {
 	inRoot(t)
 	product := []string{
 		"kv", "cluster", "internal/engine", "internal/kvconvert", "internal/lib", "internal/peering",
-		"internal/statustext",
+		"internal/overload", "internal/statustext",
 	}
 	for _, dir := range product {
 		require.DirExists(t, dir, "a part of the product has moved; correct the list")
@@ -150,7 +150,7 @@ var pure = []string{
 	"kv", "cluster", "cluster/client/policy", "cluster/replica", "cluster/storage", "cluster/watch",
 	"internal/kvconvert", "internal/lib/crosscheck", "internal/lib/knobs", "internal/lib/manual", "internal/lib/tasks",
 	"internal/lib/invariant", "internal/lib/wire", "internal/engine",
-	"internal/peering", "sim/plan",
+	"internal/overload", "internal/peering", "sim/plan",
 }
 
 // mayImport are the other packages of this module, and the other modules, that a pure package may

@@ -119,6 +119,9 @@ func (c *Call) submit(ctx context.Context) cluster.Reply {
 	case <-c.ready:
 		answered = true
 	case <-ctx.Done():
+		if backend, ok := s.Backend.(canceler); ok && c.Kind == Write {
+			backend.Cancel(&c.Request)
+		}
 	case <-c.timer.C:
 	}
 	// An abandoned call may be reused at any moment, so the timer must be stopped first.

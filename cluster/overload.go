@@ -1,0 +1,99 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/lockstepdb/lockstep/internal/overload"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// This file keeps a leader useful while more writes arrive than its quorum's links or disks can
+// carry. It refuses the writes that wait too long, lets keep-alives overtake the others, and keeps
+// the batches on a slow link small, since no keep-alive can overtake those.
+
+const (
+	// overtakingMax bounds the keep-alives that overtake for one batch. It is half a batch, so that
+	// they can't starve other writes.
+	overtakingMax = 2048
+	// batchBytesMin is the size below which a slow link does not shrink a batch.
+	batchBytesMin = 16 << 10
+)
+
+// refuseIfOverloaded runs at each tick. It spares enough writes to fill the next batch, because on
+// a slow disk those wait for longer than overload.WaitNanos under any load.
+func (n *Node) refuseIfOverloaded() {
+	p := &n.proposals
+	isLate := func(q queuedProposal) bool {
+		return n.clock.now-q.arrived >= overload.WaitNanos && !hasReservedRoom(q.command)
+	}
+	surplus := n.surplusCommands()
+	if p.overload.MustRefuse(n.clock.now, slices.ContainsFunc(p.queue[:surplus], isLate)) {
+		n.dropQueued(ReasonOverloaded, func(q *queuedProposal) bool {
+			surplus--
+			return surplus >= 0 && isLate(*q)
+		})
+	}
+}
+
+// surplusCommands returns how many commands are queued ahead of the newest ones that fill a batch.
+func (n *Node) surplusCommands() int {
+	queue, bytes, work := n.proposals.queue, 0, 0
+	for len(queue) > 0 && n.batchHasRoom(bytes, work) {
+		q := &queue[len(queue)-1]
+		queue, bytes, work = queue[:len(queue)-1], bytes+q.bytes, work+q.cost.Work()
+	}
+	return len(queue)
+}
+
+// prioritizeKeepAlives moves the oldest keep-alives to the front of the queue, unless the next
+// batch takes all commands anyway. No command passes a keep-alive, which batchTime relies on.
+func (n *Node) prioritizeKeepAlives() {
+	if n.surplusCommands() == 0 {
+		return
+	}
+	isKeepAlive := func(q queuedProposal) bool { return q.command.Kind == kv.KeepAlive }
+	queue, end := n.proposals.queue, 0
+	var keepAlives []queuedProposal
+	for i := 0; i < len(queue) && len(keepAlives) < overtakingMax; i++ {
+		if isKeepAlive(queue[i]) {
+			keepAlives, end = append(keepAlives, queue[i]), i+1
+		}
+	}
+	copy(queue[len(keepAlives):], slices.DeleteFunc(queue[:end], isKeepAlive))
+	copy(queue, keepAlives)
+}
+
+// batchLimit bounds a batch to what the quorum's links carry in about an election timeout, which is
+// longer than their round trip. Time in which a disk is busy does not count: a slow sync takes as
+// long for a small batch, which would only lower the throughput.
+type batchLimit struct {
+	bytes     int // 0: no limit
+	linkTicks int // for which the oldest batch in flight has waited while no disk was busy
+}
+
+// isReached reports whether a batch of that size is full.
+func (l *batchLimit) isReached(bytes int) bool { return l.bytes > 0 && bytes >= l.bytes }
+
+// onApplied adapts the limit when the oldest batch in flight, of that size, has been applied.
+func (l *batchLimit) onApplied(bytes int, c *Config) {
+	switch {
+	case l.linkTicks > c.ElectionTicks:
+		l.bytes = max(batchBytesMin, bytes*c.ElectionTicks/l.linkTicks)
+	case l.bytes >= int(c.MessageBytesMax):
+		l.bytes = 0
+	case 2*l.linkTicks <= c.ElectionTicks && 2*bytes >= l.bytes:
+		l.bytes *= 2
+	}
+	l.linkTicks = 0
+}
+
+// timeLinks runs at each tick, and counts it if the oldest batch in flight waits only for links.
+func (n *Node) timeLinks() {
+	hasBusyDisk := func(v voterProgress) bool { return n.respondsLately(&v) && v.flags&flagDiskIdle == 0 }
+	if len(n.proposals.inflight) > 0 && n.isDiskIdle() && !slices.ContainsFunc(n.stall.voters, hasBusyDisk) {
+		n.proposals.batchLimit.linkTicks++
+	}
+}
+
+// isDiskIdle reports whether no append has waited for this node's disk for an entire tick.
+func (n *Node) isDiskIdle() bool { return n.appendTicks() <= 1 }
