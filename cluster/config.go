@@ -80,12 +80,16 @@ type Config struct {
 	SnapshotRetryTicks int
 	// TailEntries and TailBytes bound the applied entries that are kept in memory for lagging
 	// followers; a follower that needs older ones gets a snapshot. The tighter bound applies. A
-	// small store, whose snapshot is cheap, keeps as little as an eighth of TailBytes. From the
-	// time that a follower needs a snapshot until it has caught up, the node may keep eight times
-	// the bounds, or a quarter of the size of data plus history. The defaults are 10,000 and 64
-	// MiB, and grow with data and history; see log_retention.go.
+	// small store, whose snapshot is cheap, keeps as little as an eighth of TailBytes. While a
+	// snapshot is saved or installed, the node may keep eight times the bounds, or a quarter of the
+	// size of data plus history. The defaults are 10,000 and 64 MiB, and grow with data and
+	// history; see log_retention.go.
 	TailEntries uint64
 	TailBytes   uint64
+	// ReadsLog says that the driver performs Effects.LogRead. A follower that has got a snapshot
+	// then catches up from the leader's disk. Otherwise its entries must fit into the wider bounds
+	// of the tail, or it needs another snapshot.
+	ReadsLog bool
 	// MaintainSteps bounds the machine's background work in one Step (see kv.Machine.Maintain);
 	// default 256.
 	MaintainSteps int

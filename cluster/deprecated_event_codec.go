@@ -72,7 +72,7 @@ func eventFlags(e *Event) (flags uint64) {
 // Deprecated: Nothing in Lockstep records events. The simulator replays a run from its seed.
 func DecodeEvent(b []byte) (Event, error) {
 	d := decode(b)
-	e := Event{Kind: EventKind(d.Bounded("event kind", uint64(EventAppendLink)))}
+	e := Event{Kind: EventKind(d.Bounded("event kind", uint64(EventDiskTight)))}
 	flags := d.Bounded("flags", eventFlagsAll)
 	e.Failed = flags&eventFailed != 0
 	e.ID, e.Now, e.Peer, e.Index = d.Number(), int64(d.Number()), d.Number(), d.Number()

@@ -58,9 +58,9 @@ func (n *Node) probeDiskDuringSnapshot() {
 		return
 	}
 	sends := false
-	first, _ := n.log.FirstIndex()
+	usesDisk := n.snapshots.saving != nil || n.logReader.pending
 	n.raw.WithProgress(func(_ uint64, _ raft.ProgressType, pr tracker.Progress) {
-		waits := pr.State == tracker.StateSnapshot || pr.Next < first && n.snapshots.saving != nil
+		waits := pr.State == tracker.StateSnapshot || (pr.Next <= n.log.offset && usesDisk)
 		sends = sends || waits && pr.RecentActive
 	})
 	if sends {
@@ -121,7 +121,7 @@ func (n *Node) hasUnappliedChange() bool {
 // presumed healthy, because this node cannot write a snapshot for it.
 func (n *Node) pickHealthyVoter() (to uint64, quorate bool) {
 	last, voters, healthy := n.lastAppended(), 0, 0
-	first, _ := n.log.FirstIndex()
+	first := n.log.offset + 1 // older entries would have to come from the hung disk
 	// Raft visits the peers by ascending id, so the choice is deterministic.
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if kind == raft.ProgressTypeLearner {

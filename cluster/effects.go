@@ -30,6 +30,9 @@ type Effects struct {
 	BackupID uint64
 	// Compact, when above 0, allows the log to drop all entries up to and including this index.
 	Compact uint64
+	// LogRead, if not nil, asks for entries from the log on disk. The driver reads them outside the
+	// event loop, and always reports EventLogRead. It is set only with Config.ReadsLog.
+	LogRead *LogRead
 	// Install, if its Index is not zero, asks the driver to build the state machine from a received
 	// snapshot, whose mark (index and term) is already durable in the log. The old machine now
 	// belongs to the driver, which aborts any snapshot that is being saved from it, releases it,

@@ -92,6 +92,13 @@ const (
 	// EventAppendLink (Peer, Failed) is like EventForwardLink for the link that carries appends and
 	// their responses.
 	EventAppendLink
+	// EventLogRead (Read, Failed) returns Effects.LogRead with its entries. If the event's field
+	// Failed is set, they are compacted or damaged.
+	EventLogRead
+	// EventDiskTight says that free disk space nears the reserve, if the event's field Failed is
+	// set, and otherwise that it no longer does. Meanwhile no segment is kept for a follower. Only
+	// a driver that sets Config.ReadsLog needs to report it.
+	EventDiskTight
 )
 
 // Event is an input to Node.Step. Its Kind determines which other fields are used.
@@ -116,6 +123,7 @@ type Event struct {
 
 	Applicant *Applicant
 	Report    *crosscheck.Report
+	Read      *LogRead
 }
 
 // Staged is a received snapshot whose file is durable and verified. Machine is usually nil: the

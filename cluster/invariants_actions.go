@@ -169,8 +169,7 @@ func (n *Node) assertMaySend(m *raftpb.Message) {
 	case raftpb.MsgTimeoutNow:
 		invariant.Assert(n.leaderLease.disabledTerm >= m.GetTerm(), "the leader lease ends before %d takes over", to)
 	case raftpb.MsgSnap:
-		noted := slices.ContainsFunc(n.snapshots.laggards, func(l laggard) bool { return l.peer == to })
-		invariant.Assert(noted, "the leader keeps the entries after the snapshot for node %d", to)
+		invariant.Assert(n.findLaggard(to) != nil, "the leader keeps the entries after the snapshot for node %d", to)
 		invariant.Assert(len(m.GetContext()) > 0, "the snapshot for node %d has samples of the log", to)
 	}
 }
@@ -250,10 +249,14 @@ func (n *Node) assertTrimmed() {
 			pr.Next = pr.Match + 1
 		}
 		if pr.RecentActive && pr.Next <= n.applies.ackedIndex {
-			needed = needed || b.offset < pr.Next && pr.Next <= c.offset
-			invariant.Assert(slices.ContainsFunc(s.laggards, func(kept laggard) bool { return kept.peer == l.peer }),
+			needed = needed || (b.offset < pr.Next && pr.Next <= c.base() && !n.readsLog())
+			invariant.Assert(n.findLaggard(l.peer) != nil,
 				"node %d is a laggard until it has caught up from entry %d", l.peer, pr.Next)
 		}
+	}
+	if runs := c.retained.runs; len(runs) > 0 {
+		invariant.Equal(runs[len(runs)-1].last, c.offset, "the retained entries lead up to the cache")
+		invariant.Assert(len(s.laggards) > 0, "the entries after %d are retained for a laggard", c.base())
 	}
 	usual, pinned := n.tailBounds()
 	kept, pins := uint64(len(c.entries)), s.saving != nil || len(s.laggards) > 0

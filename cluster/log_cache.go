@@ -9,7 +9,8 @@ import (
 
 // logCache implements raft.Storage with the newest log entries, held in memory. An entry enters the
 // cache when its append starts or, if it follows a received snapshot, once that snapshot is
-// durable. The cache never reads the disk, so a Step never waits for I/O.
+// durable. The cache never reads the disk, so a Step never waits for I/O. On a leader it may also
+// offer older entries, which the driver reads; see retainedLog.
 //
 // Invariant: entries[i] has index offset+1+i; offset is 0 or the index of an applied entry;
 // offsetTerm is its term.
@@ -24,9 +25,15 @@ type logCache struct {
 	// The applied index may be higher.
 	lastDurable uint64
 
-	// snapshot is the newest snapshot whose file is durable on this node, or zero. If its index is
-	// below the field offset, it cannot be sent to a follower, because the cache lacks the entries
-	// that follow it.
+	// retained describes the entries up to offset that stay on disk for laggards, and readAhead
+	// holds those that were read for each. trim adds to them while retaining is set.
+	retained   retainedLog
+	retaining  bool
+	readAhead  [][]*raftpb.Entry
+	backlogMax backlogBounds
+
+	// snapshot is the newest snapshot whose file is durable on this node, or zero; see
+	// canSendSnapshot.
 	snapshot          SnapshotMark
 	snapshotConfState *raftpb.ConfState
 	confIndex         uint64 // index of the last applied membership change
@@ -85,6 +92,14 @@ func (c *logCache) initOffset(r *Recovered) []*raftpb.Entry {
 // lastCached returns the index of the last entry, whether or not it is durable.
 func (c *logCache) lastCached() uint64 { return c.offset + uint64(len(c.entries)) }
 
+// base returns the index before the first entry that is in memory or retained on disk.
+func (c *logCache) base() uint64 {
+	if len(c.retained.runs) > 0 {
+		return c.retained.base
+	}
+	return c.offset
+}
+
 // append adds entries. They replace any cached entries from the first one's index on.
 func (c *logCache) append(entries []*raftpb.Entry) {
 	if len(entries) == 0 {
@@ -108,7 +123,7 @@ func (c *logCache) append(entries []*raftpb.Entry) {
 func (c *logCache) resetTo(mark SnapshotMark, cs *raftpb.ConfState) {
 	c.offset, c.offsetTerm, c.entries, c.bytes = mark.Index, mark.Term, nil, 0
 	c.snapshot, c.snapshotConfState, c.confIndex = mark, cs, mark.Index
-	c.lastDurable = mark.Index
+	c.lastDurable, c.retained, c.readAhead = mark.Index, retainedLog{}, nil
 }
 
 // exceeds reports whether the cache holds more than entriesMax entries or bytesMax bytes.
@@ -128,6 +143,9 @@ func (c *logCache) trim(limit, entriesMax, bytesMax uint64) {
 	if n == 0 {
 		return
 	}
+	if c.retaining {
+		c.retained.add(SnapshotMark{Index: c.offset, Term: c.offsetTerm}, c.entries[:n])
+	}
 	c.offset, c.offsetTerm = c.entries[n-1].GetIndex(), c.entries[n-1].GetTerm()
 	clear(c.entries[:n]) // let the garbage collector free the entries
 	c.entries = c.entries[n:]
@@ -142,15 +160,20 @@ func (c *logCache) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) 
 	return &raftpb.HardState{Term: new(hs.Term), Vote: new(hs.Vote), Commit: new(hs.Commit)}, c.confState, nil
 }
 
-// Entries implements raft.Storage. Raft may append to the slice but not change its entries.
+// Entries implements raft.Storage. Raft may append to the slice but not change its entries. Of the
+// retained entries it returns only those that were read ahead, which may be none.
 func (c *logCache) Entries(lo, hi, maxSize uint64) ([]*raftpb.Entry, error) {
-	if lo <= c.offset {
+	if lo <= c.base() {
 		return nil, raft.ErrCompacted
 	}
 	if hi > c.lastCached()+1 {
 		return nil, raft.ErrUnavailable
 	}
-	entries := c.entries[lo-c.offset-1 : hi-c.offset-1]
+	entries := entriesFrom(c.entries, lo)
+	for i := 0; i < len(c.readAhead) && entries == nil; i++ {
+		entries = entriesFrom(c.readAhead[i], lo)
+	}
+	entries = entries[:min(uint64(len(entries)), hi-lo)]
 	size := uint64(0)
 	for i, e := range entries {
 		size += uint64(len(e.GetData())) + entryOverheadBytes
@@ -169,8 +192,10 @@ const entryOverheadBytes = 16
 // Term implements raft.Storage.
 func (c *logCache) Term(i uint64) (uint64, error) {
 	switch {
-	case i < c.offset:
+	case i < c.base():
 		return 0, raft.ErrCompacted
+	case i < c.offset:
+		return c.retained.runs[c.retained.find(i)].term, nil
 	case i == c.offset:
 		return c.offsetTerm, nil
 	case i > c.lastCached():
@@ -183,17 +208,35 @@ func (c *logCache) Term(i uint64) (uint64, error) {
 func (c *logCache) LastIndex() (uint64, error) { return c.lastCached(), nil }
 
 // FirstIndex implements raft.Storage.
-func (c *logCache) FirstIndex() (uint64, error) { return c.offset + 1, nil }
+func (c *logCache) FirstIndex() (uint64, error) { return c.base() + 1, nil }
 
 // Snapshot implements raft.Storage. It returns only metadata; the driver streams the data from the
-// file. A follower cannot use a snapshot that is older than the cache's first entry, or that lacks
-// the last membership change. In those cases a new snapshot is requested.
+// file. If the newest snapshot can't be sent, a new one is requested.
 func (c *logCache) Snapshot() (*raftpb.Snapshot, error) {
-	if c.snapshot.Index == 0 || c.snapshot.Index < c.offset || c.snapshot.Index < c.confIndex {
+	if !c.canSendSnapshot() {
 		c.snapshotWanted = true
 		return nil, raft.ErrSnapshotTemporarilyUnavailable
 	}
 	return &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{
 		ConfState: c.snapshotConfState, Index: new(c.snapshot.Index), Term: new(c.snapshot.Term),
 	}}, nil
+}
+
+// canSendSnapshot reports whether a follower could use the newest snapshot. That must have the last
+// membership change, and the log must have the entries after it. Those may take only half of the
+// bound on a backlog, because the transfer adds to them.
+func (c *logCache) canSendSnapshot() bool {
+	index := c.snapshot.Index
+	if index == 0 || index < c.confIndex || index < c.base() {
+		return false
+	}
+	return index >= c.offset || c.backlogFits(index, 2)
+}
+
+// backlogFits reports whether the entries after index, which must be retained, stay within the
+// bounds on a backlog even if they grow by a factor.
+func (c *logCache) backlogFits(index, factor uint64) bool {
+	entries, bytes := factor*(c.lastCached()-index), factor*(c.retained.bytesAfter(index)+c.bytes)
+	most := c.backlogMax
+	return bytes <= most.bytes || (entries <= most.pinned.entries && bytes <= most.pinned.bytes)
 }

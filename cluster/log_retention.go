@@ -23,11 +23,24 @@ const (
 	// tailEntryBytes is the assumed size of an entry when a bound on entries is derived from the
 	// store's size.
 	tailEntryBytes = 512
+	// A laggard's backlog on disk may grow to backlogSnapshots times the size of a snapshot. While
+	// its link carries the writes, the backlog stays below one. Beyond that a new snapshot is
+	// cheaper than the entries.
+	backlogSnapshots = 2
+	// The size of a backlog is known to within 1/backlogRuns of that bound.
+	backlogRuns = 32
 )
 
 // tailBounds limits the number and the total size of the log entries that are kept in memory. The
 // tighter of the two bounds applies.
 type tailBounds struct{ entries, bytes uint64 }
+
+// backlogBounds limits the entries that stay on disk for a laggard. They are released once they
+// exceed both what the log cache could hold for it, and a size in proportion to a snapshot.
+type backlogBounds struct {
+	pinned tailBounds
+	bytes  uint64
+}
 
 // tail returns the bounds on the applied log entries that stay in memory, given the size of data
 // plus history. The first result normally applies. The second, wider one applies to the entries
@@ -69,21 +82,55 @@ func (n *Node) tailBounds() (usual, pinned tailBounds) {
 	return usual, pinned
 }
 
-// trimLogCache bounds the entries in memory. A trimmed entry is applied and durable, and stays on
-// disk until a snapshot covers it. Raft must also know that the entry is applied, because before it
-// campaigns it scans the unapplied entries for membership changes.
-func (n *Node) trimLogCache() {
+// trimmableIndex returns the last entry that may leave memory. It is applied and durable. Raft must
+// also know that it is applied, because before it campaigns it scans the unapplied entries for
+// membership changes.
+func (n *Node) trimmableIndex() uint64 { return min(n.applies.ackedIndex, n.log.lastDurable) }
+
+// trimLog bounds the entries in memory and on disk, and keeps those that laggards need.
+func (n *Node) trimLog() {
+	c := n.log
 	usual, pinned := n.tailBounds()
-	if !n.log.exceeds(usual.entries, usual.bytes) {
+	if !c.exceeds(usual.entries, usual.bytes) && len(n.snapshots.laggards) == 0 {
+		n.compactLog(keepNothing)
 		return
 	}
-	applied := min(n.applies.ackedIndex, n.log.lastDurable)
-	unneeded := n.laggardTrimLimit(applied)
+	n.updateLaggards()
+	if len(n.snapshots.laggards) > 0 {
+		c.backlogMax = backlogBounds{pinned, backlogSnapshots * uint64(n.machine.SnapshotBytes())}
+		c.retained.runBytes = c.backlogMax.bytes / backlogRuns
+	}
+	applied, before := n.trimmableIndex(), c.base()
+	unneeded, onDisk := n.laggardTrimLimits()
+	unneeded = min(unneeded, applied)
 	if n.snapshots.saving != nil {
 		unneeded = min(unneeded, n.snapshots.saving.mark.Index)
 	}
+	c.retaining = onDisk != keepNothing
 	n.log.trim(unneeded, usual.entries, usual.bytes)
 	n.log.trim(applied, pinned.entries, pinned.bytes)
+	c.retained.releaseTo(onDisk)
+	n.noteReleased(before, ResendBacklog)
+	n.readForLaggards()
+	n.compactLog(onDisk)
+}
+
+// compactLog lets the driver drop the segments that the newest snapshot covers. Those with entries
+// after the index needed stay, unless disk space is tight. They go with a later snapshot, or once
+// no laggard needs any, because each compaction costs the driver a sync.
+func (n *Node) compactLog(needed uint64) {
+	s, index := &n.snapshots, n.log.snapshot.Index
+	isNew := index != s.compactedFor
+	s.compactedFor = index
+	if needed < index && !n.diskTight {
+		if !isNew {
+			return
+		}
+		index = needed
+	}
+	if index > s.compacted {
+		s.compacted, n.effects.Compact = index, index
+	}
 }
 
 // canAcceptEntries reports whether a follower has memory for more log entries. Normally

@@ -39,6 +39,7 @@ type Node struct {
 	readiness        readiness
 	leaderLease      leaderLease
 	snapshots        snapshotState
+	logReader        logReader
 	backups          backupState
 	transfer         leaderTransfer
 	triedTransferees []uint64 // transfer targets tried since the disk hung
@@ -63,6 +64,7 @@ type Node struct {
 
 	memoryReports    memoryReports
 	diskLow          bool
+	diskTight        bool
 	gotHeartbeatResp bool // a heartbeat response arrived in this Step
 	// lostEntries is set when the node detects that its log lacks acknowledged entries. The node
 	// fails with it once that fact is recorded on disk.
@@ -104,6 +106,7 @@ func New(c Config, r Recovered) (*Node, error) {
 	n.appends.written = log.hardState
 	n.applies.term, n.applies.ackedIndex = r.Snapshot.Term, r.Snapshot.Index
 	n.proposals.next = 1
+	n.snapshots.compacted = saved.Index
 	n.memberMemory = map[uint64]uint64{c.ID: c.MemoryBytes}
 	n.forwardLinks.down, n.stall.appendLinkDown = map[uint64]bool{}, map[uint64]bool{}
 	n.leaderLease.restartHoldOff = c.LeaseReads && r.Restarted
@@ -225,6 +228,10 @@ func (n *Node) handle(e *Event) {
 		n.forwardLinks.down[e.Peer] = e.Failed
 	case EventAppendLink:
 		n.stall.appendLinkDown[e.Peer] = e.Failed
+	case EventLogRead:
+		n.onLogRead(e.Read, e.Failed)
+	case EventDiskTight:
+		n.diskTight = e.Failed
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}
@@ -249,7 +256,7 @@ func (n *Node) processQueues() {
 	n.confirmReady()
 	n.startBackupOrSnapshot()
 	n.trackTrim()
-	n.trimLogCache()
+	n.trimLog()
 	n.assertTrimmed()
 	if !n.isInstalling() && n.maintain() || n.applies.hasWork() {
 		n.effects.More = true
@@ -369,6 +376,7 @@ func (n *Node) onRole(soft *raft.SoftState) {
 func (n *Node) onLostLeadership() {
 	n.refuseQueued(n.notLeaderReason())
 	n.snapshots.laggards, n.snapshots.installers = nil, nil
+	n.log.retained, n.log.readAhead = retainedLog{}, nil
 	n.replacements = replacements{}
 	n.health.commits, n.health.timedIndex = delayWindow{}, 0
 }

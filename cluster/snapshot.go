@@ -23,7 +23,11 @@ type snapshotState struct {
 	// replaceAt is the earliest tick at which another unreadable snapshot file may be replaced by a
 	// new snapshot, or 0.
 	replaceAt uint64
-	laggards  []laggard
+	// compacted is the last Effects.Compact, and compactedFor the newest snapshot's index when
+	// compactLog last ran.
+	compacted, compactedFor uint64
+
+	laggards []laggard
 	// installers are the followers whose last heartbeat response said that they are installing a
 	// snapshot.
 	installers []uint64
@@ -132,7 +136,7 @@ func (n *Node) saveSnapshotIfDurable() {
 
 // onSnapshotSaved handles the driver's report that writing the snapshot at index has ended. If
 // failed is set, it schedules a retry, unless the save was aborted for a received snapshot.
-// Otherwise it allows the log to be compacted up to that index.
+// Otherwise the log may now be compacted up to that index; see compactLog.
 func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 	s := n.snapshots.saving
 	if s == nil || (!failed && index != s.mark.Index) {
@@ -153,7 +157,6 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 	n.snapshots.failures = 0
 	if s.mark.Index > n.log.snapshot.Index {
 		n.log.snapshot, n.log.snapshotConfState = s.mark, s.conf
-		n.effects.Compact = s.mark.Index
 	}
 	// Raft may have asked for a snapshot again during the save. If this one is not recent enough,
 	// raft will ask once more.

@@ -45,7 +45,7 @@ func (n *Node) installSnapshot(p *pendingAppend) {
 	// Pending proposals may be among the entries that the snapshot covers.
 	n.settleAllUnknown(ReasonSnapshotSkipped)
 	published := members.clone()
-	n.effects.Members, n.effects.Compact = &published, mark.Index
+	n.effects.Members = &published
 	if p.staged.Machine != nil {
 		n.swapMachine(p.staged.Machine)
 	} else {

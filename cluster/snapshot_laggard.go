@@ -1,72 +1,161 @@
 package cluster
 
 import (
-	"slices"
+	"math"
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/tracker"
 )
 
 // laggard is a follower that needs a snapshot, or has received one and not caught up yet. The
-// leader keeps the entries after that snapshot in memory for it, beyond its usual retention. If
-// they were dropped while the snapshot is written, sent and installed, the follower would need
-// another snapshot, and under steady load would never catch up.
+// leader keeps the entries after that snapshot for it, which are its backlog. If they were dropped
+// while the snapshot is written, sent and installed, the follower would need another snapshot, and
+// under steady load would never catch up.
+//
+// With Config.ReadsLog they stay on disk, up to the bounds of backlogBounds. Otherwise, and if the
+// disk can't be relied on, they stay in the log cache, up to its pinned bounds.
 type laggard struct {
 	peer     uint64
-	activeAt uint64 // tick at which the follower was last active
+	activeAt uint64 // tick at which the follower last responded, or was being sent a snapshot
+	// has is the index after which the follower needs the log, once the snapshot under way has
+	// arrived. While it waits for a snapshot, that is below the log's base.
+	has   uint64
+	cause ResendCause // why its entries were last dropped
+	ahead readAhead
+}
+
+// laggardSilenceElections is for how many election timeouts a silent laggard keeps its backlog.
+// That outlasts a pause or a restart, and is 30 seconds with the default timings.
+const laggardSilenceElections = 60
+
+// ResendCause says why a follower needs another snapshot before it has caught up from the last one.
+type ResendCause uint8
+
+const (
+	ResendBacklog    ResendCause = iota + 1 // it fell too far behind the writes
+	ResendSilence                           // it did not respond for too long
+	ResendDiskSpace                         // the leader's disk had no room for the entries
+	ResendUnreadable                        // the leader could not read the entries from its disk
+)
+
+// findLaggard returns the laggard that is peer, or nil.
+func (n *Node) findLaggard(peer uint64) *laggard {
+	for i := range n.snapshots.laggards {
+		if l := &n.snapshots.laggards[i]; l.peer == peer {
+			return l
+		}
+	}
+	return nil
 }
 
 // noteLaggard records that a snapshot is being sent to peer, so that the leader keeps the log
-// entries after that snapshot in memory until the peer has caught up.
+// entries after that snapshot until the peer has caught up.
 func (n *Node) noteLaggard(peer uint64) {
-	s := &n.snapshots
-	if !slices.ContainsFunc(s.laggards, func(l laggard) bool { return l.peer == peer }) {
-		s.laggards = append(s.laggards, laggard{peer: peer, activeAt: n.clock.ticks})
+	if n.findLaggard(peer) == nil {
+		n.snapshots.laggards = append(n.snapshots.laggards, laggard{peer: peer, activeAt: n.clock.ticks})
 	}
 }
 
-// laggardTrimLimit updates the list of laggards (followers that catch up from a snapshot), and
-// returns the highest log index, at most limit, up to which the leader may trim its log cache
-// without dropping entries that they need. A follower stops being a laggard once it has all entries
-// that the leader has applied, or after an election timeout without a response.
-func (n *Node) laggardTrimLimit(limit uint64) uint64 {
+// updateLaggards renews the list of laggards, in the order of their ids. A follower stops being one
+// once it has installed its snapshot, and has all entries that the leader has applied.
+func (n *Node) updateLaggards() {
 	if n.role.State != Leader {
-		return limit
+		return
 	}
-	before, offset := n.snapshots.laggards, n.log.offset
 	var laggards []laggard
 	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
-		if id == n.config.ID {
-			return
-		}
 		has := pr.Next - 1 // after a snapshot was sent, this is the snapshot's index
 		if pr.State == tracker.StateReplicate {
 			has = pr.Match
 		}
-		l := laggard{peer: id}
-		i := slices.IndexFunc(before, func(l laggard) bool { return l.peer == id })
-		if i >= 0 {
-			l = before[i]
-		}
-		if pr.RecentActive {
-			l.activeAt = n.clock.ticks
-		}
-		caughtUp := has >= offset && (i < 0 ||
-			pr.State == tracker.StateReplicate && has >= n.applies.ackedIndex && !n.isPeerInstalling(id))
-		if caughtUp || n.clock.ticks-l.activeAt > uint64(n.config.ElectionTicks) {
+		l, installs := laggard{peer: id}, n.isPeerInstalling(id)
+		if known := n.findLaggard(id); known != nil {
+			l = *known
+		} else if id == n.config.ID || !pr.RecentActive || (has >= n.log.offset && !installs) {
 			return
 		}
+		if pr.State == tracker.StateReplicate && has >= n.applies.ackedIndex && !installs {
+			return
+		}
+		if pr.RecentActive || pr.State == tracker.StateSnapshot {
+			l.activeAt = n.clock.ticks
+		}
+		l.has = has
+		l.ahead.advance(pr.Next)
 		laggards = append(laggards, l)
-		if has < offset {
-			// The follower needs entries that the log cache has dropped. Raft will send it the
-			// newest snapshot, so keep the entries after that snapshot, if the cache still has
-			// them.
-			has = n.log.snapshot.Index
-		}
-		if has >= offset {
-			limit = min(limit, has)
-		}
 	})
 	n.snapshots.laggards = laggards
-	return limit
+}
+
+func (n *Node) isSilent(l *laggard) bool {
+	return n.clock.ticks-l.activeAt > laggardSilenceElections*uint64(n.config.ElectionTicks)
+}
+
+// keepNothing is the index after which entries are kept for a laggard that needs none.
+const keepNothing = math.MaxUint64 - 1
+
+// laggardTrimLimits returns the indexes after which the laggards need the log's entries, in memory
+// and on disk. Either may be keepNothing.
+func (n *Node) laggardTrimLimits() (memory, disk uint64) {
+	memory, disk = keepNothing, keepNothing
+	for i := range n.snapshots.laggards {
+		l := &n.snapshots.laggards[i]
+		has := n.backlogStart(l)
+		diskFailed := n.diskTight || l.cause == ResendDiskSpace || l.cause == ResendUnreadable
+		if has >= n.log.offset && (!n.readsLog() || diskFailed) {
+			memory = min(memory, has)
+		}
+		if n.readsLog() && (has >= n.log.offset || n.log.backlogFits(has, 1)) {
+			disk = min(disk, has)
+		}
+	}
+	return memory, disk
+}
+
+// backlogStart returns the index after which a laggard needs entries that the log still has, or
+// keepNothing. For one that waits for a snapshot, that is the index of the snapshot that it will
+// get.
+func (n *Node) backlogStart(l *laggard) uint64 {
+	switch saving := n.snapshots.saving; {
+	case n.isSilent(l):
+	case l.has >= n.log.base():
+		return l.has
+	case n.clock.ticks-l.activeAt > uint64(n.config.ElectionTicks):
+		// It has no transfer to lose, and a newer snapshot will serve it better.
+	case n.log.canSendSnapshot():
+		return n.log.snapshot.Index
+	case saving != nil && saving.mark.Index >= n.log.base():
+		return saving.mark.Index
+	}
+	return keepNothing
+}
+
+// readsLog reports whether this node serves laggards from its disk. Only etcd's library can wait
+// for entries.
+func (n *Node) readsLog() bool { return n.config.ReadsLog && n.usesEtcdRaft() }
+
+// noteReleased records the cause for the laggards whose entries were just dropped. before is the
+// log's earlier base.
+func (n *Node) noteReleased(before uint64, cause ResendCause) {
+	for i := range n.snapshots.laggards {
+		l := &n.snapshots.laggards[i]
+		switch {
+		case l.has < before || l.has >= n.log.base():
+		case n.isSilent(l):
+			l.cause = ResendSilence
+		default:
+			l.cause = cause
+		}
+	}
+}
+
+// releaseUnreadable gives up the retained entries after the driver has failed to read the one at
+// index. It gives up all, since it does not know how far the damage reaches.
+func (n *Node) releaseUnreadable(index uint64) {
+	before, cause := n.log.base(), ResendUnreadable
+	if n.diskTight || index <= n.snapshots.compacted {
+		cause = ResendDiskSpace
+	}
+	n.log.retained.releaseTo(keepNothing)
+	n.noteReleased(before, cause)
 }

@@ -88,6 +88,8 @@ type PeerStatus struct {
 	Match, Next  uint64
 	RecentActive bool
 	Learner      bool
+	// Resend is not 0 if the peer has needed more than one snapshot, and has not caught up since.
+	Resend ResendCause
 }
 
 // Rejection is a Reply that is not Done, as an error.
@@ -143,6 +145,9 @@ func (n *Node) peers() (list []PeerStatus) {
 			ID: id, State: peerState(pr.State), Match: pr.Match, Next: pr.Next, RecentActive: pr.RecentActive,
 			Learner: kind == raft.ProgressTypeLearner,
 		})
+		if l := n.findLaggard(id); l != nil {
+			list[len(list)-1].Resend = l.cause
+		}
 	})
 	return list
 }
@@ -180,7 +185,7 @@ type Queues struct {
 	// InflightMax on a follower, plus one for each new term or vote.
 	Appends int
 	// Tail counts the entries in memory: up to TailEntries, plus those that are not applied yet, or
-	// that are kept for a snapshot that is being saved or sent.
+	// that are pinned for a snapshot that is being saved or sent.
 	Tail int
 }
 

@@ -298,7 +298,7 @@ func (p *process) halt() {
 	p.up, p.waking, p.receiving, p.shutdown = false, false, nil, nil
 	p.incarnation++
 	p.queued, p.writing, p.compacting, p.preparing, p.prepareFailed = nil, nil, 0, false, false
-	p.incoming, p.diskPolicy, p.refusesPuts = replica.SnapshotReceiver{}, replica.DiskPolicy{}, false
+	p.incoming, p.refusesPuts = replica.SnapshotReceiver{}, false
 	p.breakConnections()
 	p.endForwardConns()
 	clear(p.links)

@@ -221,7 +221,9 @@ func (p *process) recover() (r cluster.Recovered, c cluster.Config, err error) {
 	if err != nil {
 		return r, c, err
 	}
-	if c = p.config(read.Epoch); p.w.plan.Peers.Found {
+	c = p.config(read.Epoch)
+	p.diskPolicy = replica.DiskPolicy{ReadsLog: c.ReadsLog}
+	if p.w.plan.Peers.Found {
 		if c.FoundingVersion, err = s.FoundingVersion(); err != nil {
 			return r, c, err
 		}

@@ -101,6 +101,10 @@ var (
 		"a follower took a snapshot before its earlier appends were durable")
 	probeSnapshotRefused = newRareProbe("snapshot refused while others wait for the log",
 		"a follower held as many received snapshots as it may")
+	probeLogRead = newProbe("log read for a follower",
+		"a leader read entries from its disk, for a follower that catches up after a snapshot")
+	probeLogReadFailed = newRareProbe("log unreadable for a follower",
+		"a leader could not read the entries that a follower needs after a snapshot")
 	probeSnapshotUseless = newProbe("snapshot received and not needed",
 		"raft ignored a received snapshot")
 	probeSnapshotBroken = newProbe("snapshot broken off",

@@ -153,7 +153,10 @@ func (l *loop) Append(appends []cluster.Append, compact uint64) {
 func (l *loop) Send(messages []*raftpb.Message) { l.host.transport.Send(messages) }
 
 // SendSnapshot starts streaming a snapshot to a follower.
-func (l *loop) SendSnapshot(m *raftpb.Message) { l.host.sendSnapshot(m) }
+func (l *loop) SendSnapshot(m *raftpb.Message) {
+	l.logResend(m.GetTo())
+	l.host.sendSnapshot(m)
+}
 
 // Save starts writing a snapshot to disk.
 func (l *loop) Save(s *kv.Snapshot) { l.host.saveSnapshot(s) }

@@ -41,7 +41,7 @@ func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 		RequestTicks:    int(2*int64(c.Server.RequestTimeout)/tick) + 1,
 		PendingMax:      c.Server.PendingMax,
 		SnapshotEntries: c.Raft.SnapshotEntries, SnapshotBytes: uint64(c.Raft.SnapshotBytes),
-		TailEntries: c.Raft.TailEntries, TailBytes: uint64(c.Raft.TailBytes),
+		TailEntries: c.Raft.TailEntries, TailBytes: uint64(c.Raft.TailBytes), ReadsLog: true,
 		DataBytesMax: int64(c.KV.DataBytesMax),
 		LeaseReads:   c.Raft.LeaseReads, LeaseDriftNanos: int64(c.Raft.LeaseDrift),
 		IgnoreSlowNodes: c.Raft.IgnoreSlowNodes || !linked.Has(engine.LeaderTransfer),

@@ -18,6 +18,9 @@ import (
 // data (admit in cluster/proposal.go) and compacts the history so that snapshots shrink
 // (cluster/leader_commands.go).
 type DiskPolicy struct {
+	// ReadsLog is the setting of that name in cluster.Config. Such a node keeps segments for
+	// followers, and must learn when space is tight.
+	ReadsLog bool
 	// low and tight are from the last measurement. While space is low, puts are refused; when it
 	// becomes tight, the log is compacted up to the newest snapshot.
 	low, tight bool
@@ -39,6 +42,9 @@ func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (event
 	if s.Low != p.low {
 		p.low = s.Low
 		events = append(events, cluster.Event{Kind: cluster.EventDiskReserve, Failed: s.Low})
+	}
+	if s.Tight != p.tight && p.ReadsLog {
+		events = append(events, cluster.Event{Kind: cluster.EventDiskTight, Failed: s.Tight})
 	}
 	if s.Tight != p.tight {
 		if p.tight = s.Tight; s.Tight {

@@ -82,6 +82,9 @@ func (e *Effects) CarryOut(d Driver) {
 	if len(n.Appends) > 0 || n.Compact > 0 {
 		d.Append(n.Appends, n.Compact)
 	}
+	if n.LogRead != nil {
+		d.(LogReader).ReadLog(n.LogRead)
+	}
 	send(d, n.Messages)
 	for i := range e.Forwards {
 		d.Forward(&e.Forwards[i])

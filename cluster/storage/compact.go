@@ -79,6 +79,9 @@ func (s *Store) untrackSegment(seg *segment) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.segments = s.segments[1:]
+	for len(s.spans) > 0 && s.spans[0].seg == seg {
+		s.spans = s.spans[1:]
+	}
 	// Take the highest dropped log index from this segment, not from the next segment's checkpoint.
 	// The last entry that the checkpoint names may have been discarded since, if the next segment
 	// records a received snapshot.

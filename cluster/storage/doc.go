@@ -3,9 +3,10 @@
 //
 // Create makes a directory once; Restore makes one from a backup. Each start then calls Open and
 // Recover. After that one goroutine calls Append, while others may call RecordEnd, Prepare,
-// Compact, CreateSnapshot and OpenSnapshot. A graceful stop calls Seal, RecordEnd and Close.
-// Inspect, Dump and Salvage read a directory and change nothing. The package starts no goroutine
-// and reads no clock, so that the simulator can run it unchanged on a simulated file system.
+// Compact, ReadEntries, CreateSnapshot and OpenSnapshot. A graceful stop calls Seal, RecordEnd and
+// Close. Inspect, Dump and Salvage read a directory and change nothing. The package starts no
+// goroutine and reads no clock, so that the simulator can run it unchanged on a simulated file
+// system.
 //
 // # Model
 //
@@ -126,6 +127,7 @@
 //   - log_end.go: the end record. salvage.go: reading the intact part of a refused directory.
 //   - segment.go, frame.go, log_state.go: the log's format and invariants.
 //   - recovery.go, segment_scanner.go, read_buffer.go, load_entries.go, dump.go: reading the log.
+//   - read_entries.go: reading old entries for a follower while the log is written.
 //   - snapshot.go, backup.go: snapshot files. disk_space.go: the disk reserve.
 //   - invariants.go, invariants_files.go: assertions about the state, and about closes and syncs.
 package storage

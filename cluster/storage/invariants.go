@@ -123,7 +123,7 @@ func (s *Store) assertRecovered(r *recovery, entries uint64) {
 	for _, span := range r.spans {
 		invariant.Equal(span.first, last+1, "the spans have no gap and no overlap")
 		last = span.last
-		invariant.Assert(last <= r.chain[span.seg].indexMax, "the segment of entry %d counts it", last)
+		invariant.Assert(last <= span.seg.indexMax, "the segment of entry %d counts it", last)
 	}
 	invariant.Equal(last, r.state.last.index, "the spans end with the log")
 	tail, first := int64(0), last+1-entries

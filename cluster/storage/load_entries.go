@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/lib/tasks"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -12,7 +13,7 @@ import (
 // between the offsets from and end of one segment. These frames may also hold entries that were
 // overwritten.
 type entrySpan struct {
-	seg         int // index in recovery.chain
+	seg         *segment
 	from, end   int64
 	first, last uint64
 	truncated   bool // entries after last were overwritten, so the span must not grow
@@ -92,8 +93,8 @@ func (r *recovery) loadEntries() ([]*raftpb.Entry, error) {
 	var waits [loadTasks]func()
 	for i := range loaders {
 		part := spans[i*len(spans)/loadTasks : (i+1)*len(spans)/loadTasks]
-		loaders[i].from = from
-		waits[i] = runner.Start(func() { errs[i] = r.loadSpans(&loaders[i], part) })
+		loaders[i] = entryLoader{fs: r.fs, from: from, buffer: readBuffer{readAhead: r.options.Knobs.LogReadBytes}}
+		waits[i] = runner.Start(func() { errs[i] = loaders[i].loadSpans(part) })
 	}
 	var entries []*raftpb.Entry
 	for i, wait := range waits {
@@ -111,28 +112,29 @@ func (r *recovery) loadEntries() ([]*raftpb.Entry, error) {
 	return entries, nil
 }
 
-// loadSpans is a task that loads consecutive spans. It writes only to l.
-func (r *recovery) loadSpans(l *entryLoader, spans entrySpans) error {
+// loadSpans loads consecutive spans. It writes only to l.
+func (l *entryLoader) loadSpans(spans entrySpans) error {
 	for _, sp := range spans {
 		l.bytes += sp.end - sp.from
 	}
 	for _, sp := range spans {
-		if err := r.loadSpan(l, sp); err != nil {
+		if err := l.loadSpan(sp); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (r *recovery) loadSpan(l *entryLoader, sp entrySpan) error {
-	seg := r.chain[sp.seg]
-	f, err := r.fs.Open(seg.path)
+func (l *entryLoader) loadSpan(sp entrySpan) error {
+	seg := sp.seg
+	f, err := l.fs.Open(seg.path)
 	if err != nil {
 		return &FailedError{Op: "open", File: seg.path, Err: err}
 	}
 	defer f.Close()
-	s := r.newScanner(f, seg, &l.buffer)
-	s.buffer.size = min(s.buffer.size, sp.end) // do not read ahead into the next span
+	// Do not read ahead into the next span.
+	l.buffer = readBuffer{file: f, name: seg.path, size: sp.end, buf: l.buffer.buf[:0], readAhead: l.buffer.readAhead}
+	s := segmentScanner{seg: seg, buffer: &l.buffer}
 	end, reason, err := s.visitFrames(sp.from, sp.end, func(_ int64, _ frameHeader, d decodedRecord) string {
 		return l.add(d, sp)
 	})
@@ -144,6 +146,7 @@ func (r *recovery) loadSpan(l *entryLoader, sp entrySpan) error {
 
 // entryLoader copies entries out of the read buffer, with few allocations.
 type entryLoader struct {
+	fs vfs.FS
 	// from is the first index to load.
 	from    uint64
 	bytes   int64 // size of the frames that are not loaded yet

@@ -19,9 +19,9 @@ func TestALoadedEntryKeepsFewOthersAlive(t *testing.T) {
 
 func TestEntriesAboveTheSnapshotDoNotCountAsTail(t *testing.T) {
 	spans := entrySpans{
-		{seg: 0, end: 100, first: 1, last: 10},
-		{seg: 1, end: 100, first: 11, last: 20},
-		{seg: 2, end: 100, first: 21, last: 30},
+		{end: 100, first: 1, last: 10},
+		{end: 100, first: 11, last: 20},
+		{end: 100, first: 21, last: 30},
 	}
 	require.EqualValues(t, 1, spans.firstToLoad(10, 100))
 	require.EqualValues(t, 11, spans.firstToLoad(10, 99))

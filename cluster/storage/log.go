@@ -26,12 +26,14 @@ type segmentWriter struct {
 	// replaces all log entries. The entries of older segments stay valid until that frame is
 	// durable.
 	markUnsynced bool
-	buf          []byte // frames that are not written yet
-	written      int64  // the file offset at which buf will be written
-	durable      int64  // the file is on disk below this offset
-	sealedEnd    int64  // the value of end() when the log was last sealed; see Seal
-	appended     uint64 // bytes of frames since Open
-	ready        bool   // Recover has finished
+	// unsynced locates the frames with entries since the last sync, or since such a frame.
+	unsynced  []entrySpan
+	buf       []byte // frames that are not written yet
+	written   int64  // the file offset at which buf will be written
+	durable   int64  // the file is on disk below this offset
+	sealedEnd int64  // the value of end() when the log was last sealed; see Seal
+	appended  uint64 // bytes of frames since Open
+	ready     bool   // Recover has finished
 }
 
 // end returns the offset of the next frame.
@@ -147,6 +149,10 @@ func (s *Store) bufferRecord(r record) error {
 	l.applyRecord(r)
 	s.encodeRecord(r)
 	invariant.Equal(l.end()-start, size-sealBytes, "a frame has the predicted size")
+	if len(r.entries) > 0 {
+		first, last := r.entries[0].GetIndex(), l.state.last.index
+		l.unsynced = append(l.unsynced, entrySpan{seg: l.current, from: start, end: l.end(), first: first, last: last})
+	}
 	if len(l.buf) >= s.options.Knobs.LogWriteBytes.Or(writeBytesMax) {
 		return s.flush()
 	}
@@ -174,6 +180,7 @@ func (l *segmentWriter) applyRecord(r record) {
 	if r.mark.Index != 0 {
 		must(l.state.setMark(r.mark))
 		seg.indexMax, l.markUnsynced = 0, true
+		l.unsynced = l.unsynced[:0]
 	}
 	if len(r.entries) > 0 {
 		must(l.state.beginEntries(r.entries[0].GetIndex()))
@@ -242,8 +249,13 @@ func (s *Store) fsyncLog() error {
 	defer s.mu.Unlock()
 	if l.markUnsynced {
 		invalidateEntries(s.segments[:len(s.segments)-1])
+		s.spans.reset()
 		l.markUnsynced = false
 	}
+	for _, span := range l.unsynced {
+		s.spans.add(span, s.options.Knobs.LogSpanBytes.Or(spanBytesMax))
+	}
+	l.unsynced = l.unsynced[:0]
 	if s.droppedIndex > 0 {
 		l.state.dropTo(min(s.droppedIndex, l.state.last.index))
 		s.droppedIndex = 0

@@ -205,7 +205,7 @@ func (r *recovery) applyFrame(i int, off int64, h frameHeader, d decodedRecord) 
 	}
 	if d.count != 0 {
 		last := d.first + d.count - 1
-		span := entrySpan{seg: i, from: off, end: off + h.bytes(), first: d.first, last: last}
+		span := entrySpan{seg: r.chain[i], from: off, end: off + h.bytes(), first: d.first, last: last}
 		r.spans.add(span, r.options.Knobs.LogSpanBytes.Or(spanBytesMax))
 		r.chain[i].indexMax = max(r.chain[i].indexMax, last)
 		r.lastHasContent = true
@@ -358,7 +358,7 @@ func (s *Store) resumeWriting(r *recovery) error {
 	l.state.epoch++
 	last := r.chain[len(r.chain)-1]
 	prev := segmentLink{last.seq, r.tail.end}
-	s.segments = r.chain
+	s.segments, s.spans = r.chain, r.spans
 	if !r.lastHasContent {
 		// The last segment holds nothing that the new segment's checkpoint does not repeat. Link
 		// past it, so that it is removed and restarts do not accumulate files.

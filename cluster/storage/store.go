@@ -93,13 +93,14 @@ type Store struct {
 	savedRecord []byte // what SaveRecord has last written
 
 	publishMu sync.Mutex // serializes the renaming and removal of snapshot files
-	compactMu sync.Mutex // serializes Compact
+	compactMu sync.Mutex // serializes Compact and ReadEntries
 	prepareMu sync.Mutex // serializes making and taking segment files; guards newestSeq
 	newestSeq uint64     // sequence number of the newest segment
 
 	mu sync.Mutex // guards the following fields
 	// segments are the log's segments, oldest first. The last one is being written.
 	segments []*segment
+	spans    entrySpans        // locates the durable entries, for ReadEntries
 	next     *preallocatedFile // the file of the next segment; nil if not prepared
 	spares   []string          // paths of compacted segments for reuse, of SegmentBytes each
 	// droppedIndex is the highest log index that Compact has dropped since the last sync, or 0.

@@ -1,0 +1,45 @@
+package host
+
+import (
+	"errors"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+)
+
+var _ replica.LogReader = (*loop)(nil)
+
+// ReadLog reads entries for a follower that catches up, on a new goroutine. The node has one read
+// at a time.
+func (l *loop) ReadLog(read *cluster.LogRead) {
+	h := l.host
+	h.goroutines.Go(func() {
+		event, err := replica.ReadLog(h.store, read)
+		if event.Failed && !errors.Is(err, storage.ErrCompacted) && h.ctx.Err() == nil {
+			h.log.Error("old entries of the log can't be read: check this node's disk",
+				"index", read.First, "error", err.Error())
+		}
+		h.queue.pushEvent(event)
+	})
+}
+
+// resendReasons says for each cause why a follower needs another snapshot, and what to do.
+var resendReasons = map[cluster.ResendCause]string{
+	cluster.ResendBacklog: "it can't keep up with the writes; give it a faster link or disk, or write less " +
+		"until it is ready",
+	cluster.ResendSilence:    "it did not respond for too long; check its log and its link",
+	cluster.ResendDiskSpace:  "this node's disk has no room for the entries that it lacks; free some space",
+	cluster.ResendUnreadable: "this node could not read the entries that it lacks; check this node's disk",
+}
+
+// logResend warns if the peer is about to get a snapshot although it has not caught up from the
+// last one.
+func (l *loop) logResend(peer uint64) {
+	for _, p := range l.replica.Node().Status().Peers {
+		if p.ID == peer && p.Resend != 0 {
+			l.host.log.Warn("a follower needs another snapshot: "+resendReasons[p.Resend],
+				"peer", cluster.NodeNumber(peer))
+		}
+	}
+}
