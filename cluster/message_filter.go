@@ -24,7 +24,7 @@ const probeBytesMax = 64 << 10
 // occupy a slow link much longer than a single one. An empty probe finds the matching index as
 // well, and raft then sends the entries once.
 func (n *Node) shortenProbe(m *raftpb.Message) {
-	if m.GetType() != raftpb.MsgApp || MessageSize(m) <= probeBytesMax || !n.usesEtcdRaft() {
+	if m.GetType() != raftpb.MsgApp || MessageSize(m) <= n.knobs.ProbeBytes.Or(probeBytesMax) || !n.usesEtcdRaft() {
 		return
 	}
 	if pr, found := n.progressOf(m.GetTo()); found && pr.State == tracker.StateProbe {

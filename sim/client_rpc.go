@@ -44,6 +44,8 @@ type rpc struct {
 	// unchecked means that the request may be invalid, misuse a session or name a future revision.
 	// Otherwise such a refusal fails the run.
 	unchecked bool
+	// once means that the client does not retry after a backoff.
+	once bool
 	// done is called once with the outcome, unless the client crashes first. a is the answer that
 	// decided the outcome. It is nil if none did, and never nil if the outcome is policy.Done. done
 	// may be called before rpcClient.call returns.
@@ -109,6 +111,9 @@ func (c *rpcClient) call(k *rpc) {
 // execute carries out a decision of the retry policy for k, and then resumes the RPCs that the
 // policy has unblocked. a is the answer that led to the decision, or nil.
 func (c *rpcClient) execute(k *rpc, d policy.Decision, a *answer) {
+	if k.once && d.Action == policy.Wait {
+		d = c.policy.Expired(c.w.now, &k.op, false)
+	}
 	c.w.promptness.checkCall(k, &d, a)
 	switch d.Action {
 	case policy.Send, policy.Open:

@@ -52,6 +52,8 @@
 //	lease              leases expire on time, and locks exclude each other [fence, lease, lock]
 //	linearizability    the history is linearizable; an undecided one passes [linearizability]
 //	liveness           the healed cluster serves every kind of request [liveness]
+//	load               under steady load a follower catches up, and overload is refused [bounds,
+//	                   catch-up, load, overload]
 //	malformed          decoders refuse malformed input [codec, restore, rot]
 //	memory             a node stays within its memory [memory]
 //	open_requests      only open requests count against limits [bounds]

@@ -40,6 +40,7 @@ type pipe struct {
 	packets      [][]byte // a nil packet breaks the connection
 	lastArrival  int64
 	stalledSince int64 // since when the first packet has been held up, or 0
+	overtakes    bool  // its packets don't wait for a narrow link
 }
 
 // forwardedRequest is a request that a follower has forwarded to the leader.
@@ -59,6 +60,10 @@ const (
 	retransmitEvery     = 20_000_000
 	linkSilenceMax      = 3_000_000_000
 )
+
+// socketBufferTime is how many nanoseconds of a narrow link's traffic a socket takes before a write
+// blocks; see plan.Network.Connections.
+const socketBufferTime = 200_000_000
 
 // tracedCall is the trace context of the calls from every second process.
 var tracedCall = peering.Trace{Parent: "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01", State: "sim=1"}
@@ -109,6 +114,7 @@ func (p *process) openForwardConn(q *process) {
 		from: p, to: q, fromID: p.id, toIncarnation: q.incarnation, answers: peering.NewAnswerQueue(q.knobs()),
 		packetBytes: q.knobs().ForwardPacketBytes.Or(peering.PacketBytesTarget),
 		requests:    map[uint64]*forwardedRequest{},
+		replies:     pipe{overtakes: p.w.plan.Network.Connections},
 	}
 }
 
@@ -136,6 +142,11 @@ func onForwardSend(w *World, ev *event) {
 		calls := &c.from.links[c.to.number-1].calls
 		for packet, n := calls.Take(nil); n > 0; packet, n = calls.Take(nil) {
 			w.at(c.calls.write(c.from, c.to, packet), onCallsArrival, 0, 0, c)
+			if wait := c.calls.lastArrival - w.now - socketBufferTime; w.plan.Network.Connections && wait > 0 {
+				c.sending = true
+				w.reschedule(ev, wait)
+				return
+			}
 		}
 	}
 }
@@ -143,7 +154,11 @@ func onForwardSend(w *World, ev *event) {
 // write adds a packet to the pipe, and returns when it arrives.
 func (t *pipe) write(from, to *process, packet []byte) (arrival int64) {
 	t.packets = append(t.packets, packet)
-	t.lastArrival = max(t.lastArrival, from.w.now+from.w.network.transmit(from.number, to.number, len(packet)))
+	n, wait := &from.w.network, int64(0)
+	if !t.overtakes {
+		wait = n.queueWait(from.number, to.number, len(packet))
+	}
+	t.lastArrival = max(t.lastArrival, from.w.now+wait+n.latency(from.number, to.number))
 	return t.lastArrival
 }
 

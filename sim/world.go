@@ -187,6 +187,7 @@ func newWorld(p *plan.Plan, o Options) *World {
 	w.addUserClients(&o)
 	w.addReleaseOperator()
 	w.addReplacementOperator()
+	w.addLoadClient()
 	return w
 }
 

@@ -302,6 +302,11 @@ func (n *network) dispatch(k *packet) {
 		n.cloggedPackets = append(n.cloggedPackets, k)
 		return
 	}
+	// No connection leads to a member whose directory is gone, so its appends take no throughput.
+	if n.w.plan.Network.Connections && (k.kind != raftpb.MsgApp || n.w.process(k.to).id != k.toID) {
+		n.w.after(n.latency(k.from, k.to), onPacketArrival, k.to, 0, k)
+		return
+	}
 	at := n.arrival(k.from, k.to, len(k.bytes))
 	if len(n.outbound[k.from]) > 0 && (k.kind == raftpb.MsgHeartbeat || k.kind == raftpb.MsgApp) {
 		n.w.disturbed.progressUntil = max(n.w.disturbed.progressUntil, at)

@@ -55,10 +55,10 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 		d.drawKnobs()
 	}
 	d.drawCost()
-	d.p.Clients.Forward = NewStream(seed, "forward", 0).Below(2) == 0 ||
+	d.p.Clients.Forward = NewStream(seed, "forward", 0).Below(2) == 0 || d.p.Load.AtFollower ||
 		slices.ContainsFunc(d.p.Faults, func(f Fault) bool { return f.Do == CutForward })
 	d.p.Clients.Doubling = NewStream(seed, "doubling", 0).Below(2) == 0
-	if profile != "quiet" {
+	if profile != "quiet" && d.p.Load.Every == 0 {
 		d.drawRequestFaults()
 	}
 	sort.SliceStable(d.p.Faults, func(i, j int) bool { return d.p.Faults[i].At < d.p.Faults[j].At })

@@ -64,6 +64,7 @@ type Plan struct {
 	Watches  Watches  `yaml:"watches,omitempty"`
 	Bulk     Bulk     `yaml:"bulk,omitempty"`
 	Idle     Idle     `yaml:"idle,omitempty"`
+	Load     Load     `yaml:"load,omitempty"`
 	Etcd     Etcd     `yaml:"etcd,omitempty"`
 	User     User     `yaml:"user,omitempty"`
 	// InvalidChanges is how many malformed changes of members an operator asks for.
@@ -94,6 +95,9 @@ type Network struct {
 	// Ordered makes links preserve the order of messages, as a connection does. Duplicates and
 	// replays are exempt.
 	Ordered bool `yaml:"ordered,omitempty"`
+	// Connections makes a narrow link behave as with the transport's separate connections: only
+	// appends, snapshots and forwarded requests wait for it, and the latter wait at their sender.
+	Connections bool `yaml:"connections,omitempty"`
 }
 
 // Disk describes every disk in the absence of faults: the range of its fsync latency.
@@ -183,7 +187,7 @@ func (p *Plan) Validate() error {
 	}
 	if err := cmp.Or(p.Clients.validate(), p.Cost.validate(), p.Releases.validate(p), p.Etcd.validate(),
 		p.Peers.validate(p), p.Watches.validate(), p.Bulk.validate(), p.Idle.validate(),
-		p.User.validate(), p.Replacement.validate()); err != nil {
+		p.User.validate(), p.Replacement.validate(), p.Load.validate(p)); err != nil {
 		return fmt.Errorf("plan: %w", err)
 	}
 	switch {

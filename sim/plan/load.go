@@ -1,0 +1,51 @@
+package plan
+
+import (
+	"errors"
+	"fmt"
+)
+
+// Load describes a client that sends puts at a fixed rate, whether or not they are answered, from
+// At until the end of the phase with faults. Each put has Clients.Padding and a single attempt.
+// Meanwhile the leader must stay, and all puts must succeed unless Capacity is set. So the plan's
+// faults must spare the leader and a quorum in that time, except for slowing them.
+type Load struct {
+	At Duration `yaml:"at,omitempty"`
+	// Every is the time between two bursts of Burst puts. With 0 there is no such client.
+	Every Duration `yaml:"every,omitempty"`
+	Burst int      `yaml:"burst,omitempty"`
+	// AtFollower sends the requests to a follower instead of the leader. It needs Clients.Forward.
+	AtFollower bool `yaml:"at_follower,omitempty"`
+	// Lease is the time to live of a lease that the client renews and must not lose; 0 for none.
+	Lease Duration `yaml:"lease,omitempty"`
+	// Capacity is how many puts the quorum can commit in a second, if that is less than the load.
+	Capacity int `yaml:"capacity,omitempty"`
+	// Laggard is a node that must catch up within CatchUp after At, with at most one snapshot.
+	Laggard int      `yaml:"laggard,omitempty"`
+	CatchUp Duration `yaml:"catch_up,omitempty"`
+	// LogBytes bounds the size of the leader's log on disk; 0 for no bound.
+	LogBytes int `yaml:"log_bytes,omitempty"`
+}
+
+// OverloadSettleTime is how long a cluster may take to reach a steady state under overload. The
+// first puts must expire before the leader can notice it.
+const OverloadSettleTime = 12 * second
+
+const loadBurstMax = 1000
+
+func (l *Load) validate(p *Plan) error {
+	switch {
+	case *l == Load{}:
+	case l.Every < milli || l.Burst < 1 || l.Burst > loadBurstMax:
+		return fmt.Errorf("load: a burst of %d every %v; 1 to %d, and at least %v", l.Burst, l.Every, loadBurstMax, milli)
+	case min(l.At, l.Lease, l.CatchUp) < 0 || max(l.At, l.Every, l.Lease, l.CatchUp) > DurationMax:
+		return fmt.Errorf("load: a time is not within 0 to %v", DurationMax)
+	case min(l.Capacity, l.LogBytes) < 0:
+		return fmt.Errorf("load: capacity %d and log_bytes %d; at least 0", l.Capacity, l.LogBytes)
+	case l.Laggard != 0 && (!p.isNode(l.Laggard) || l.CatchUp == 0):
+		return fmt.Errorf("load: laggard %d; the number of a node, with a time catch_up", l.Laggard)
+	case l.AtFollower && !p.Clients.Forward:
+		return errors.New("load: at_follower needs clients with forward")
+	}
+	return nil
+}
