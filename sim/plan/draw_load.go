@@ -135,7 +135,7 @@ func (d *generator) overwriteLeaderEntries() {
 func (d *generator) slowQuorum() {
 	const capacity = 10
 	p, l := d.p, &d.p.Load
-	p.Clients.Padding, p.Safety = 2000, loadStart+2*OverloadSettleTime
+	p.Clients.Padding, p.Safety = 2000, loadStart+OverloadSettleTime+12*second
 	l.Lease, l.Capacity = 10*second, capacity
 	percent := 200
 	if d.Below(4) == 0 {
@@ -144,8 +144,8 @@ func (d *generator) slowQuorum() {
 	rate := d.setLoad(capacity, percent)
 	slow := pick(d, Fault{Do: Narrow, Rate: rate + heartbeatBytes}, Fault{Do: Narrow, Rate: rate + heartbeatBytes},
 		Fault{Do: DiskSlow, Rate: rate}, Fault{Do: DiskSlow, Latency: 800 * milli})
-	if slow.Latency > 0 { // a sync carries the two entries that may be in flight
-		p.Node.EntryBytes = int(Duration(rate) * slow.Latency / second / 2)
+	if slow.Latency > 0 { // a sync carries one batch, which is one entry
+		p.Node.EntryBytes, p.Node.MessageBytes = int(Duration(rate)*slow.Latency/second), rate/2
 	}
 	down := loadStart - second/2
 	slow.At, slow.For, slow.Node = loadStart, p.Safety-loadStart, Follower

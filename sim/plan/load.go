@@ -27,9 +27,10 @@ type Load struct {
 	LogBytes int `yaml:"log_bytes,omitempty"`
 }
 
-// OverloadSettleTime is how long a cluster may take to reach a steady state under overload. The
-// first puts must expire before the leader can notice it.
-const OverloadSettleTime = 12 * second
+// OverloadSettleTime is how long a cluster may take to reach a steady state under overload. At
+// twice the capacity, puts with a timeout of 5 s begin to expire after 10 s. The leader then
+// observes that for 4 s, and what is in flight must drain.
+const OverloadSettleTime = 20 * second
 
 const loadBurstMax = 1000
 
