@@ -72,6 +72,7 @@
 //	stalled_leader, forward_link           links that fail while heartbeats pass
 //	tick, log_time                         timers, and the replicated clock that expires leases
 //	log_cache, log_retention               the log entries that are held in memory
+//	log_retained, log_read                 older entries on disk, for a follower that catches up
 //	snapshot*, backup, recovered           saving, sending and installing snapshots; startup
 //	membership*, peer_admission            changes of members
 //	replacement*, node_number              a successor for a member that has lost its state

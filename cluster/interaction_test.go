@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/rand"
 	"fmt"
 	"io"
@@ -79,6 +80,12 @@ type testNode struct {
 	more     bool
 	crashed  bool
 	waiting  []Event
+
+	// These are for Config.ReadsLog: the pending read, the last Effects.Compact, and all entries
+	// that were appended since it was set, by index.
+	read      *LogRead
+	compacted uint64
+	appended  map[uint64]*raftpb.Entry
 }
 
 // disk is the state of a node that would survive a crash.
@@ -256,6 +263,12 @@ func (s *interactionEnv) carryOut(id uint64, e *Effects) {
 		s.printf("%d: append %d: %s\n", id, e.Appends[i].ID, describeAppend(&e.Appends[i]))
 	}
 	a.appends = append(a.appends, e.Appends...)
+	a.read, a.compacted = cmp.Or(e.LogRead, a.read), max(a.compacted, e.Compact)
+	for i := 0; i < len(e.Appends) && a.appended != nil; i++ {
+		for _, entry := range e.Appends[i].Entries {
+			a.appended[entry.GetIndex()] = entry
+		}
+	}
 	for _, m := range e.Messages {
 		s.printf("%d: send %s\n", id, describeMessage(m))
 		s.network = append(s.network, m)

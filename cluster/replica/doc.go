@@ -35,5 +35,6 @@
 //     open ones.
 //
 // DiskPolicy and SnapshotReceiver hold two more policies that both drivers share: the reaction to
-// low disk space, and the choice among incoming snapshots.
+// low disk space, and the choice among incoming snapshots. A driver that is also a LogReader lets
+// followers catch up from its disk.
 package replica

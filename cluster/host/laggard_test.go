@@ -1,0 +1,78 @@
+package host
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+)
+
+// During the transfer, clients write much more than the leader keeps in memory, and the leader
+// takes several snapshots of its own.
+func TestAFollowerCatchesUpAfterItsSnapshot(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		valueBytes int
+		damage     bool
+		warning    string
+	}{
+		"from the disk":     {valueBytes: 2000},
+		"too many writes":   {valueBytes: 10_000, warning: "it can't keep up with the writes"},
+		"a damaged segment": {valueBytes: 2000, damage: true, warning: "could not read the entries"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := newGroup(t, 3, func(c *Config) {
+				c.Raft.TailBytes, c.Raft.SnapshotBytes, c.Storage.SegmentBytes = 16<<10, 1<<20, 1<<20
+				c.Storage.SnapshotsKept, c.KV.HistoryBytes = 1, 64<<10
+			}).startStable()
+			leader, late := g.leader(), g.follower()
+			late.kill()
+			leader.fill("k", 1000, 6000)
+			release := make(chan struct{})
+			finishTransfer := sync.OnceFunc(func() { close(release) })
+			defer finishTransfer()
+			late.deps.FS = heldSnapshotFS{vfs.OS(), release}
+			late.start()
+			eventually(t, "the transfer begins", func() bool {
+				receives := func(p cluster.PeerStatus) bool { return p.State == "snapshot" }
+				return slices.ContainsFunc(leader.host.Status().Peers, receives)
+			})
+			for range 10 {
+				leader.fill("o", 400, c.valueBytes)
+			}
+			if c.damage {
+				damageOldSegments(t, leader.dir)
+			}
+			finishTransfer()
+			applied := leader.host.Machine().Applied()
+			eventually(t, "it has caught up", func() bool { return late.host.Status().Applied >= applied })
+			leader.mustPut("last", "v")
+			if c.warning == "" {
+				require.Equal(t, 1, strings.Count(late.logs.String(), "snapshot received"))
+				require.NotContains(t, leader.logs.String(), "needs another snapshot")
+			} else {
+				require.Contains(t, leader.logs.String(), c.warning)
+			}
+		})
+	}
+}
+
+// damageOldSegments overwrites a part of each segment but the newest.
+func damageOldSegments(t *testing.T, dir string) {
+	files, err := filepath.Glob(filepath.Join(dir, "log", "*.seg"))
+	require.NoError(t, err)
+	for _, name := range files[:len(files)-1] {
+		f, err := os.OpenFile(name, os.O_WRONLY, 0)
+		require.NoError(t, err)
+		_, err = f.WriteAt([]byte("damage"), 1000)
+		require.NoError(t, err)
+		require.NoError(t, f.Close())
+	}
+}

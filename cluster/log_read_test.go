@@ -1,0 +1,230 @@
+package cluster
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// catchUpScenario has leader 1 send node 3 a snapshot, which arrives when the test says so.
+type catchUpScenario struct {
+	*hangScenario
+	transfer  *raftpb.Message // the MsgSnap under way
+	snapshots int
+}
+
+// pinnedEntries is the most entries that newHangScenario keeps in memory for a laggard.
+const pinnedEntries = pinnedTailFactor * 5
+
+// newCatchUpScenario fills the store with a value of the given size, and starts the transfer.
+func newCatchUpScenario(t *testing.T, storeBytes int, readsLog bool) *catchUpScenario {
+	s := &catchUpScenario{hangScenario: newHangScenario(t, 3)}
+	config := &s.leaderNode().config
+	config.ReadsLog, config.SnapshotEntries, config.MessageBytesMax = readsLog, 30, 200
+	s.nodes[1].appended, s.nodes[3].crashed = map[uint64]*raftpb.Entry{}, true
+	large := &kv.Command{Kind: kv.Put, Key: []byte("large"), Value: []byte(strings.Repeat("x", storeBytes))}
+	s.step(1, Event{Kind: EventPropose, ID: 9000, Command: large})
+	s.load(10)
+	s.step(1, Event{Kind: EventUnreachable, Peer: 3})
+	s.lost = func(m *raftpb.Message) bool {
+		if m.GetType() == raftpb.MsgSnap {
+			s.transfer = m
+			s.snapshots++
+		}
+		return m.GetType() == raftpb.MsgSnap
+	}
+	s.start(3)
+	s.advanceTicks(3)
+	require.Equal(t, 1, s.snapshots)
+	return s
+}
+
+func (s *catchUpScenario) leaderNode() *Node { return s.nodes[1].node }
+
+// load commits that many writes, one in each tick.
+func (s *catchUpScenario) load(writes int) {
+	for range writes {
+		require.Equal(s.t, Done, s.replies[s.write(1)].Outcome)
+		s.advanceTicks(1)
+	}
+}
+
+func (s *catchUpScenario) finishTransfer() {
+	s.deliverOne(s.transfer)
+	s.transfer = nil
+	s.step(1, Event{Kind: EventSnapshotSent, Peer: 3})
+	s.exchange()
+}
+
+// answerRead performs the leader's pending read, if any. change may alter the result.
+func (s *catchUpScenario) answerRead(change func(*Event)) {
+	a := s.nodes[1]
+	read := a.read
+	if read == nil {
+		return
+	}
+	a.read = nil
+	event := Event{Kind: EventLogRead, Read: read, Failed: read.First <= a.compacted}
+	for i := read.First; i <= min(read.Last, read.First+4) && !event.Failed; i++ {
+		read.Entries = append(read.Entries, a.appended[i])
+	}
+	if change != nil {
+		change(&event)
+	}
+	s.step(1, event)
+}
+
+// catchUp continues the writes until node 3 has applied all, and returns why the leader sent the
+// last further snapshot, or 0.
+func (s *catchUpScenario) catchUp() (cause ResendCause) {
+	s.finishTransfer()
+	for round := 0; s.nodes[3].node.machine.Applied() < s.leaderNode().machine.Applied(); round++ {
+		require.Less(s.t, round, 500, "node 3 does not catch up")
+		s.answerRead(nil)
+		s.load(1)
+		if s.transfer != nil {
+			cause = s.leaderNode().Status().Peers[1].Resend
+			s.finishTransfer()
+		}
+	}
+	require.Equal(s.t, s.leaderNode().machine.StateHash(), s.nodes[3].node.machine.StateHash())
+	return cause
+}
+
+func TestAFollowerCatchesUpFromTheLeadersDisk(t *testing.T) {
+	s := newCatchUpScenario(t, 100_000, true)
+	s.load(5 * pinnedEntries)
+	require.LessOrEqual(t, s.leaderNode().Queues().Tail, 6, "the backlog costs no memory")
+	require.LessOrEqual(t, s.nodes[1].compacted, markOf(s.transfer.GetSnapshot()).Index)
+	s.catchUp()
+	require.Equal(t, 1, s.snapshots)
+	s.load(2)
+	require.Equal(t, s.leaderNode().Snapshot().Index, s.nodes[1].compacted, "the segments are released")
+	require.Equal(t, s.leaderNode().log.offset+1, s.leaderNode().Status().FirstIndex)
+}
+
+// Raft's documentation wants at least one entry from Storage.Entries. A release that relied on that
+// would panic here, or send a snapshot.
+func TestRaftWaitsForEntriesThatAreBeingRead(t *testing.T) {
+	s := newCatchUpScenario(t, 100_000, true)
+	s.load(2 * pinnedEntries)
+	s.finishTransfer()
+	has := s.nodes[3].node.Marks().Last
+	entries, err := s.leaderNode().log.Entries(has+1, has+5, 1<<20)
+	require.NoError(t, err)
+	require.Empty(t, entries)
+	s.load(4 * electionTicks)
+	require.Equal(t, has, s.nodes[3].node.Marks().Last)
+
+	s.answerRead(nil)
+	s.advanceTicks(1)
+	require.Greater(t, s.nodes[3].node.Marks().Last, has, "a heartbeat suffices to resume")
+	require.Equal(t, 1, s.snapshots)
+}
+
+func TestOnlyTwoReadsAreHeldForAFollower(t *testing.T) {
+	s := newCatchUpScenario(t, 100_000, true)
+	for range 2 * pinnedEntries {
+		s.load(1)
+		s.answerRead(nil)
+	}
+	require.Len(t, s.leaderNode().findLaggard(3).ahead.entries, 10)
+}
+
+func TestAPauseWastesNoTransfer(t *testing.T) {
+	for _, readsLog := range []bool{false, true} {
+		s := newCatchUpScenario(t, 100_000, readsLog)
+		s.nodes[3].crashed = true
+		s.load(4 * electionTicks)
+		s.nodes[3].crashed = false
+		s.catchUp()
+		require.Equal(t, 1, s.snapshots, "from disk: %t", readsLog)
+	}
+}
+
+func TestAnotherSnapshotHasACause(t *testing.T) {
+	failRead := func(change func(*Event)) func(*catchUpScenario) {
+		return func(s *catchUpScenario) {
+			s.load(2 * pinnedEntries)
+			s.answerRead(change)
+		}
+	}
+	for name, c := range map[string]struct {
+		storeBytes int
+		disturb    func(*catchUpScenario)
+		want       ResendCause
+	}{
+		"a backlog of twice the snapshot":  {1000, func(s *catchUpScenario) { s.load(200) }, ResendBacklog},
+		"a backlog that memory could hold": {1, func(s *catchUpScenario) { s.load(pinnedEntries / 2) }, 0},
+		"a damaged segment":                {100_000, failRead(func(e *Event) { e.Failed = true }), ResendUnreadable},
+		"no file descriptor for a while":   {100_000, failRead(func(e *Event) { e.Read.Entries = nil }), 0},
+		"an overwritten entry": {100_000, failRead(func(e *Event) {
+			stale := proto.CloneOf(e.Read.Entries[0])
+			stale.Term = new(stale.GetTerm() - 1)
+			e.Read.Entries[0] = stale
+		}), ResendUnreadable},
+		"a disk that becomes tight": {100_000, func(s *catchUpScenario) {
+			s.load(2 * pinnedEntries)
+			s.step(1, Event{Kind: EventDiskTight, Failed: true})
+			require.Equal(t, s.leaderNode().Snapshot().Index, s.nodes[1].compacted)
+		}, ResendDiskSpace},
+		"a tight disk, and a backlog that memory can hold": {100_000, func(s *catchUpScenario) {
+			s.step(1, Event{Kind: EventDiskTight, Failed: true})
+			s.load(pinnedEntries - 5)
+			require.Greater(t, s.nodes[1].compacted, markOf(s.transfer.GetSnapshot()).Index)
+		}, 0},
+		"a long silence": {100_000, func(s *catchUpScenario) {
+			s.load(2 * pinnedEntries)
+			s.finishTransfer()
+			s.nodes[3].crashed = true
+			s.load((laggardSilenceElections + 2) * electionTicks)
+			require.Equal(t, s.leaderNode().Snapshot().Index, s.nodes[1].compacted)
+			s.nodes[3].crashed = false
+		}, ResendSilence},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newCatchUpScenario(t, c.storeBytes, true)
+			c.disturb(s)
+			require.Equal(t, c.want, s.catchUp())
+			require.Equal(t, c.want == 0, s.snapshots == 1, "%d snapshots", s.snapshots)
+		})
+	}
+}
+
+func TestADeposedLeaderReleasesItsSegments(t *testing.T) {
+	s := newCatchUpScenario(t, 100_000, true)
+	s.load(2 * pinnedEntries)
+	s.step(1, Event{Kind: EventTransfer, ID: 5000, Peer: 2})
+	s.advanceTicks(2)
+	require.Equal(t, Follower, s.state(1))
+	s.answerRead(nil)
+	require.Nil(t, s.nodes[1].read)
+	require.Equal(t, s.leaderNode().Snapshot().Index, s.nodes[1].compacted)
+}
+
+func TestRetainedEntriesKeepTheirTerms(t *testing.T) {
+	terms := []uint64{0, 1, 1, 2, 2, 2, 2, 2, 5, 7, 7, 7}
+	for released := range uint64(len(terms)) {
+		c := &logCache{retaining: true, retained: retainedLog{runBytes: 2 * entryOverheadBytes}}
+		for i := uint64(1); i < uint64(len(terms)); i++ {
+			c.append([]*raftpb.Entry{{Index: new(i), Term: new(terms[i])}})
+			c.trim(i, 1, 0)
+		}
+		c.retained.releaseTo(released)
+		require.Equal(t, min(released, c.offset), c.base())
+		for i, want := range terms {
+			term, err := c.Term(uint64(i))
+			if uint64(i) < c.base() {
+				require.ErrorIs(t, err, raft.ErrCompacted)
+			} else {
+				require.Equal(t, want, term, "entry %d after a release up to %d", i, released)
+			}
+		}
+	}
+}
