@@ -45,7 +45,7 @@ func (d *generator) setLoad(capacity, percent int) (rate int) {
 	p.Load.Every = Duration(p.Load.Burst) * second * 100 / Duration(capacity*percent) / micro * micro
 	rate = capacity * (p.Clients.Padding + putOverheadBytes)
 	n.EntryBytes = rate / pick(d, 1, 1, 4)
-	n.MessageBytes, n.InflightBytes = n.EntryBytes, 16*n.EntryBytes
+	n.MessageBytes, n.InflightBytes = n.EntryBytes/17*16, 3*rate
 	n.Knobs.ForwardPacketBytes, n.Knobs.ProbeBytes = 256, 256
 	return rate
 }
