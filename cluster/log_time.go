@@ -45,7 +45,6 @@ func (t *logTime) takeMillis(now int64) (millis uint64) {
 
 // batchTime returns the time on this node's clock up to which the next log entry may advance the
 // replicated clock, by which leases expire. The entry holds commands, and remaining stay queued.
-//
 // The result is not before the arrival of the entry's own commands. Otherwise a keep-alive that has
 // overtaken older writes would be backdated, and its lease would expire early. Nor is it after the
 // arrival of a remaining keep-alive, whose lease could otherwise expire while it waits: no command

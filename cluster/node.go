@@ -363,7 +363,7 @@ func (n *Node) onRole(soft *raft.SoftState) {
 	if led && next.State != Leader {
 		n.onLostLeadership()
 	}
-	n.proposals.onRole()
+	n.proposals.inflight, n.proposals.batchLimit = nil, batchLimit{}
 	n.stall.onRole(next, n.clock.ticks)
 	n.leaderLease.invalidate()
 	n.restartReads()

@@ -7,9 +7,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// This file keeps a leader useful while more writes arrive than its quorum's links or disks can
-// carry. It refuses the writes that wait too long, lets keep-alives overtake the others, and keeps
-// the batches on a slow link small, since no keep-alive can overtake those.
+// While more writes arrive than its quorum's links or disks can carry, a leader refuses those that
+// wait too long. Keep-alives overtake the queue, but no batch, so batches on a slow link are small.
 
 const (
 	// overtakingMax bounds the keep-alives that overtake for one batch. It is half a batch, so that
@@ -22,16 +21,24 @@ const (
 // refuseIfOverloaded runs at each tick. It spares enough writes to fill the next batch, because on
 // a slow disk those wait for longer than overload.WaitNanos under any load.
 func (n *Node) refuseIfOverloaded() {
-	p := &n.proposals
 	isLate := func(q queuedProposal) bool {
 		return n.clock.now-q.arrived >= overload.WaitNanos && !hasReservedRoom(q.command)
 	}
 	surplus := n.surplusCommands()
-	if p.overload.MustRefuse(n.clock.now, slices.ContainsFunc(p.queue[:surplus], isLate)) {
+	if n.proposals.overload.MustRefuse(n.clock.now, slices.ContainsFunc(n.proposals.queue[:surplus], isLate)) {
 		n.dropQueued(ReasonOverloaded, func(q *queuedProposal) bool {
 			surplus--
 			return surplus >= 0 && isLate(*q)
 		})
+	}
+}
+
+// noteFullQueue counts a write that a full and slow queue has refused as abandoned. No write may
+// expire in that queue, and cancellations don't reach the leader through a follower or a pipeline.
+func (n *Node) noteFullQueue(bytes int) {
+	p := &n.proposals
+	if p.queuedBytes >= n.config.PendingBytesMax && n.clock.now-p.queue[0].arrived >= 4*overload.WaitNanos {
+		p.overload.Abandoned(bytes)
 	}
 }
 
@@ -71,7 +78,6 @@ type batchLimit struct {
 	linkTicks int // for which the oldest batch in flight has waited while no disk was busy
 }
 
-// isReached reports whether a batch of that size is full.
 func (l *batchLimit) isReached(bytes int) bool { return l.bytes > 0 && bytes >= l.bytes }
 
 // onApplied adapts the limit when the oldest batch in flight, of that size, has been applied.
@@ -90,10 +96,7 @@ func (l *batchLimit) onApplied(bytes int, c *Config) {
 // timeLinks runs at each tick, and counts it if the oldest batch in flight waits only for links.
 func (n *Node) timeLinks() {
 	hasBusyDisk := func(v voterProgress) bool { return n.respondsLately(&v) && v.flags&flagDiskIdle == 0 }
-	if len(n.proposals.inflight) > 0 && n.isDiskIdle() && !slices.ContainsFunc(n.stall.voters, hasBusyDisk) {
+	if len(n.proposals.inflight) > 0 && n.appendTicks() <= 1 && !slices.ContainsFunc(n.stall.voters, hasBusyDisk) {
 		n.proposals.batchLimit.linkTicks++
 	}
 }
-
-// isDiskIdle reports whether no append has waited for this node's disk for an entire tick.
-func (n *Node) isDiskIdle() bool { return n.appendTicks() <= 1 }

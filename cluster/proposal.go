@@ -62,8 +62,8 @@ type proposalQueue struct {
 	// its callers have given up, because it still occupies the links and disks.
 	inflight   []inflightBatch
 	batchLimit batchLimit
-	overload   overload.Detector
-	open       int // number of pending proposals without a reply
+	overload   overload.Detector // needs no reset for a new term: it ends by itself
+	open       int               // number of pending proposals without a reply
 	// growth is the most bytes that all queued and pending commands can add to the stored data.
 	growth         int64
 	confChangeTerm uint64 // term in which a membership change is pending, or 0
@@ -91,6 +91,7 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	if reason := n.admit(c, q.growth); reason != ReasonNone {
 		n.refuse(id, reason)
 		n.assertRefusal(c, q.growth, reason)
+		n.noteFullQueue(q.bytes)
 		if reason == ReasonMembersBehind {
 			n.effects.Replies[len(n.effects.Replies)-1].Behind = n.outdatedMembers(c.BatchVersion())
 		}
@@ -397,10 +398,9 @@ func (n *Node) settle(i int, r Reply) {
 	p.answered = true
 	n.proposals.open--
 	n.proposals.growth -= p.growth
-	switch r.Outcome {
-	case Done:
+	if r.Outcome == Done {
 		n.proposals.overload.Done(p.bytes)
-	case Unknown:
+	} else if r.Outcome == Unknown {
 		n.proposals.overload.Abandoned(p.bytes)
 	}
 	r.ID = p.id
@@ -414,7 +414,7 @@ func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*k
 	if sequence == p.largeDelete.first {
 		p.largeDelete = proposedBatch{}
 	}
-	p.overload.Advanced()
+	p.overload.Done(0) // even if all callers have given up
 	if len(p.inflight) > 0 && p.inflight[0].last < sequence+uint64(len(results)) {
 		p.batchLimit.onApplied(p.inflight[0].bytes, &n.config)
 		p.inflight = slices.Delete(p.inflight, 0, 1)
@@ -488,12 +488,6 @@ func (n *Node) popSettled() {
 		gone++
 	}
 	p.batches = p.batches[gone:]
-}
-
-// onRole forgets the batches in flight and what they have shown, after a change of term, leader or
-// state. A leader proposes nothing before all entries of earlier terms are applied or replaced.
-func (p *proposalQueue) onRole() {
-	p.inflight, p.batchLimit, p.overload = p.inflight[:0], batchLimit{}, overload.Detector{}
 }
 
 // refuseQueued refuses all commands that are not in an entry yet.

@@ -107,7 +107,7 @@ const (
 	flagFit = 1 << iota
 	// flagCannotForward says that the follower's forwarding link to this leader is down.
 	flagCannotForward
-	// flagDiskIdle says that the follower does not wait for its disk; see batchLimit.
+	// flagDiskIdle says that the follower has waited less than a tick for its disk; see batchLimit.
 	flagDiskIdle
 )
 
@@ -133,7 +133,7 @@ func (n *Node) reportFitness(m *raftpb.Message) {
 	if n.forwardLinks.down[m.GetTo()] {
 		flags |= flagCannotForward
 	}
-	if n.isDiskIdle() {
+	if n.appendTicks() <= 1 {
 		flags |= flagDiskIdle
 	}
 	m.Vote = &flags

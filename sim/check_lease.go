@@ -76,16 +76,28 @@ func (w *World) checkLeasesExpire() bool {
 // more than has passed since its election. millis is what one of its log entries, of the given
 // term, adds to that clock. Earlier leaders may have counted the time before the election. Without
 // this check, time that is counted twice would show only if a keep-alive happened to be late at
-// that moment.
-func (c *protocolChecker) checkLogTime(p *process, term, millis uint64) {
+// that moment. A keep-alive among the entry's commands restarts the count at its arrival: if it was
+// backdated, a later entry adds the time before that. Nor may the entry pass a waiting keep-alive.
+func (c *protocolChecker) checkLogTime(p *process, term, millis uint64, commands ...kv.Command) {
 	if p.role.State != cluster.Leader || p.role.Term != term {
 		return
 	}
 	b := &c.nodes[p.number-1]
 	b.logTime += int64(millis) * 1_000_000
-	if ahead := b.logTime - max(b.now, p.clock.now(c.w.now)); ahead > 0 {
+	for i := range commands {
+		at := slices.IndexFunc(b.keepAlives, func(k waitingKeepAlive) bool { return k.lease == commands[i].Lease })
+		if commands[i].Kind == kv.KeepAlive && at >= 0 {
+			b.logTime = max(b.logTime, b.keepAlives[at].arrived-1_000_000) // entries count entire milliseconds
+			b.keepAlives = slices.Delete(b.keepAlives, at, at+1)
+		}
+	}
+	until := max(b.now, p.clock.now(c.w.now))
+	if len(b.keepAlives) > 0 {
+		until = b.keepAlives[0].arrived
+	}
+	if ahead := b.logTime - until; ahead > 0 {
 		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed since its election "+
-			"or a keep-alive's arrival",
+			"or between keep-alives",
 			p.number, float64(ahead)/1e9)
 	}
 }
@@ -107,32 +119,6 @@ func (b *nodeState) trackKeepAlives(events []cluster.Event, replies []cluster.Re
 		if r := &replies[i]; r.Outcome == cluster.Refused {
 			b.keepAlives = slices.DeleteFunc(b.keepAlives, func(k waitingKeepAlive) bool { return k.request == r.ID })
 		}
-	}
-}
-
-// checkKeepAliveTimes follows checkLogTime, with the commands of the same entry. A lease must not
-// lose the time before its keep-alive arrived, so checkLogTime counts from that arrival on, and
-// fails if a later entry adds that time. Nor may the entry pass a keep-alive that still waits.
-func (c *protocolChecker) checkKeepAliveTimes(p *process, term uint64, commands []kv.Command) {
-	if p.role.State != cluster.Leader || p.role.Term != term {
-		return
-	}
-	const roundingNanos = 1_000_000
-	b := &c.nodes[p.number-1]
-	for i := range commands {
-		if commands[i].Kind != kv.KeepAlive {
-			continue
-		}
-		at := slices.IndexFunc(b.keepAlives, func(k waitingKeepAlive) bool { return k.lease == commands[i].Lease })
-		if at >= 0 {
-			b.logTime = max(b.logTime, b.keepAlives[at].arrived-roundingNanos)
-			b.keepAlives = slices.Delete(b.keepAlives, at, at+1)
-		}
-	}
-	if len(b.keepAlives) > 0 && b.logTime > b.keepAlives[0].arrived {
-		k := b.keepAlives[0]
-		c.w.fail("lease", "n%d takes %.3f s from lease %d: it has backdated a keep-alive, or passed one that waits",
-			p.number, float64(b.logTime-k.arrived)/1e9, k.lease)
 	}
 }
 

@@ -324,8 +324,7 @@ func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, chan
 			c.w.fail("codec", "entry %d, which n%d commits, does not decode: %v", index, p.number, err)
 		}
 		c.bounds.recordBatch(index, &b, e.entry)
-		c.w.protocol.checkLogTime(p, e.id.term, b.ElapsedMillis)
-		c.w.protocol.checkKeepAliveTimes(p, e.id.term, b.Commands)
+		c.w.protocol.checkLogTime(p, e.id.term, b.ElapsedMillis, b.Commands...)
 		c.checkLeaderCompaction(index, &b)
 	}
 	c.w.replacements.checkCommit(e.entry, &b)

@@ -86,7 +86,8 @@ func (p *process) Forward(f *replica.Forward) {
 	if l.forward == nil {
 		p.openForwardConn(q)
 	}
-	if reason := l.calls.Push(peering.EncodeCall(&call)); reason != cluster.ReasonNone {
+	now := p.clock.now(p.w.now)
+	if reason := l.calls.Push(peering.EncodeCall(&call), now); reason != cluster.ReasonNone {
 		if reason == cluster.ReasonOverloaded {
 			p.w.probe(probeForwardOverloaded)
 		}
@@ -95,6 +96,10 @@ func (p *process) Forward(f *replica.Forward) {
 	}
 	c := l.forward
 	c.requests[f.ID] = &forwardedRequest{conn: c, id: f.ID, origin: f.Request.Owner.(*request)}
+	for _, refusal := range l.calls.RefuseLate(now) {
+		c.checkUnsent(refusal.ID)
+		p.takeReplies(refusal)
+	}
 	if !c.sending {
 		c.sending = true
 		p.w.after(p.w.network.links[p.number][q.number].Between(0, forwardQueueTimeMax), onForwardSend, 0, 0, c)

@@ -125,9 +125,6 @@ func (i *Inbox) GiveUp(owner any) {
 // Cancel says that no caller waits any more for the write whose Request.Owner is owner. The write
 // may still take effect, and still gets a Response. A later request with that owner is not affected.
 func (i *Inbox) Cancel(owner any) {
-	if i.reason != cluster.ReasonNone {
-		return
-	}
 	if i.batch.canceledWrites == nil {
 		i.batch.canceledWrites = map[any]bool{}
 	}

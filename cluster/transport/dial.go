@@ -102,7 +102,7 @@ func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
 		grpc.WithTransportCredentials(t.clientCredentials(node)),
 		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(rawCodec{}),
 			grpc.MaxCallRecvMsgSize(repliesBytesMax), grpc.MaxCallSendMsgSize(FrameBytesMax)),
-		grpc.WithContextDialer(dialSocket),
+		grpc.WithContextDialer(func(ctx context.Context, to string) (net.Conn, error) { return dialSocket(ctx, to, k) }),
 		grpc.WithDisableServiceConfig(),
 		grpc.WithIdleTimeout(0),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveInterval, Timeout: peerSilenceMax}),
@@ -115,8 +115,12 @@ func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
 
 // dialSocket opens the TCP connection for either protocol. It ignores proxy settings in the
 // environment.
-func dialSocket(ctx context.Context, address string) (net.Conn, error) {
-	return socket.Dial(ctx, new(net.Dialer), address, unacknowledgedMax)
+func dialSocket(ctx context.Context, address string, k LinkKind) (net.Conn, error) {
+	conn, err := socket.Dial(ctx, new(net.Dialer), address, unacknowledgedMax)
+	if err == nil && k == Forward {
+		socket.LimitUnsent(conn, forwardUnsentBytesMax)
+	}
+	return conn, err
 }
 
 // openStream opens a gRPC stream and performs the handshake within handshakeTimeout. The stream

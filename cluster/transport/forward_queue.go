@@ -14,7 +14,7 @@ import (
 func (t *Transport) Forward(to uint64, c *Call) {
 	reason := cluster.ReasonNoLeader
 	if p := t.peer(to); p != nil {
-		if reason = p.forward.queue.(*forwardQueue).push(c); reason == cluster.ReasonNone {
+		if reason = p.forward.queue.(*forwardQueue).push(c, int64(t.now())); reason == cluster.ReasonNone {
 			return
 		}
 		p.counters[Forward].dropped.Add(1)
@@ -47,11 +47,15 @@ func newForwardQueue(answered func([]cluster.Reply)) *forwardQueue {
 }
 
 // push queues the call and returns ReasonNone, or returns the reason to refuse it.
-func (c *forwardQueue) push(call *Call) cluster.Reason {
+func (c *forwardQueue) push(call *Call, now int64) cluster.Reason {
 	encoded := peering.EncodeCall(call)
 	c.mu.Lock()
-	defer c.mu.Unlock()
-	reason := c.calls.Push(encoded)
+	reason := c.calls.Push(encoded, now)
+	late := c.calls.RefuseLate(now)
+	c.mu.Unlock()
+	if len(late) > 0 {
+		c.answered(late)
+	}
 	if reason == cluster.ReasonNone {
 		select {
 		case c.signal <- struct{}{}:

@@ -19,7 +19,8 @@ const (
 	mergeBacklogMin = 64
 	mergedBytesMax  = 16 << 10
 
-	packetBytesTarget = peering.PacketBytesTarget
+	forwardUnsentBytesMax = 128 << 10 // in the socket, where a keep-alive can't overtake them
+	packetBytesTarget     = peering.PacketBytesTarget
 	// FrameBytesMax is the size of the largest packet that is accepted. A single Raft entry or
 	// snapshot chunk must fit into it.
 	FrameBytesMax = 64 << 20

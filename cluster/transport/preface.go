@@ -41,7 +41,7 @@ func (t *Transport) dialDirect(
 ) (s *directStream, err error) {
 	handshake, cancel := context.WithTimeoutCause(ctx, handshakeTimeout, errHandshakeTimeout)
 	defer cancel()
-	raw, err := dialSocket(handshake, address)
+	raw, err := dialSocket(handshake, address, k)
 	if err != nil {
 		return nil, err
 	}

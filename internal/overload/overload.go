@@ -8,7 +8,8 @@ package overload
 
 const (
 	// WaitNanos is how long a write may wait in the queue during overload.
-	WaitNanos = 1_000_000_000
+	WaitNanos   = 500_000_000
+	windowNanos = 1_000_000_000
 	// windowsMin is in how many consecutive windows callers must give up. A pause of the queue is
 	// a single window, however long it is. The others allow for the backlog that a pause leaves.
 	windowsMin = 4
@@ -25,23 +26,22 @@ type Detector struct {
 	overloaded  bool
 }
 
-// window lasts for WaitNanos, and then until the queue has advanced.
+// window lasts for windowNanos, and then until the queue has advanced.
 type window struct {
 	began                     int64
 	doneBytes, abandonedBytes int
 	advanced                  bool
 }
 
-// Advanced records that a write was carried out, whether or not its caller still waited.
-func (d *Detector) Advanced() { d.window.advanced = true }
-
-// Done records that a caller got the result of its write.
-func (d *Detector) Done(bytes int) { d.window.doneBytes += bytes }
+// Done records that a write has its result. bytes is 0 if its caller had given up.
+func (d *Detector) Done(bytes int) {
+	d.window.doneBytes, d.window.advanced = d.window.doneBytes+bytes, true
+}
 
 // Abandoned records that a write has expired or was canceled.
 func (d *Detector) Abandoned(bytes int) { d.window.abandonedBytes += bytes }
 
-// MustRefuse is called at each tick. backlog says whether the queue holds writes that have waited
+// MustRefuse is called often. backlog says whether the queue holds writes that have waited
 // for WaitNanos, and the result is whether to refuse those now.
 func (d *Detector) MustRefuse(now int64, backlog bool) bool {
 	d.overloaded = d.overloaded && now < d.refuseUntil
@@ -49,7 +49,7 @@ func (d *Detector) MustRefuse(now int64, backlog bool) bool {
 		d.window, d.badWindows = window{began: now}, 0
 		return false
 	}
-	if w := d.window; w.advanced && now-w.began >= WaitNanos {
+	if w := d.window; w.advanced && now-w.began >= windowNanos {
 		d.window = window{began: now}
 		d.badWindows++
 		if w.abandonedBytes == 0 || 2*w.abandonedBytes < w.doneBytes {

@@ -3,9 +3,12 @@ package peering
 import (
 	"maps"
 	"slices"
+	"sort"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+	"github.com/lockstepdb/lockstep/internal/overload"
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 // The limits of the requests that one node forwards to another.
@@ -13,6 +16,8 @@ const (
 	forwardCallsMax  = 65536    // queued or unanswered at the sender
 	forwardBytesMax  = 64 << 20 // of the queued calls, as encoded, unless there is only one
 	acceptedCallsMax = 65536    // unanswered at the receiver, on one connection
+	// callPacketBytes is the size of a packet of calls. A keep-alive can't overtake a packet.
+	callPacketBytes = 64 << 10
 )
 
 // PacketBytesTarget is the size of a packet, unless a single frame is larger.
@@ -29,6 +34,7 @@ type EncodedCall struct {
 	id         uint64
 	frames     []byte // the trace frame, if there is one, and the call's frame
 	traceBytes int
+	keepAlive  bool
 }
 
 // EncodeCall encodes c without retaining it. It is separate from ForwardQueue.Push, so that a
@@ -39,27 +45,29 @@ func EncodeCall(c *Call) EncodedCall {
 		size += c.Command.Size()
 	}
 	trace := appendTrace(make([]byte, 0, size), &c.Trace)
-	return EncodedCall{id: c.ID, frames: appendCall(trace, c), traceBytes: len(trace)}
+	keepAlive := c.Kind == CallWrite && c.Command.Kind == kv.KeepAlive
+	return EncodedCall{id: c.ID, frames: appendCall(trace, c), traceBytes: len(trace), keepAlive: keepAlive}
 }
 
-// queuedCall is a call that has not been sent, with the frames to send for it.
+// queuedCall is a call that has not been sent.
 type queuedCall struct {
-	id     uint64
-	frames []byte
+	EncodedCall
+	pushedAt int64
 }
 
 // ForwardQueue queues the requests that a node forwards to one peer, and tracks those that await a
-// reply. Each call that Push accepts is withdrawn, or gets exactly one reply from Settle or
-// Disconnect.
+// reply. Each call that Push accepts is withdrawn, or gets exactly one reply from Settle,
+// RefuseLate or Disconnect.
 type ForwardQueue struct {
 	callsMax, bytesMax, packetBytes int
 
 	open     bool // the link is connected; otherwise calls are refused immediately
 	features Features
-	queued   []queuedCall
-	bytes    int                 // of queued
-	inFlight map[uint64]struct{} // ids of the calls that were sent and are not answered
-	owed     int                 // the calls without a result; only for assertions
+	queued   []queuedCall   // first the keep-alives, and then the other calls, each in their order
+	bytes    int            // of queued
+	inFlight map[uint64]int // by id, the size of each sent and unanswered call, or 0 if its caller has gone
+	owed     int            // the calls without a result; only for assertions
+	overload overload.Detector
 }
 
 // NewForwardQueue returns a queue whose link is not connected. k is nil in production.
@@ -67,7 +75,7 @@ func NewForwardQueue(k *knobs.Set) ForwardQueue {
 	set := k.Value()
 	return ForwardQueue{
 		callsMax: set.ForwardCalls.Or(forwardCallsMax), bytesMax: set.ForwardBytes.Or(forwardBytesMax),
-		packetBytes: set.ForwardPacketBytes.Or(PacketBytesTarget), inFlight: map[uint64]struct{}{},
+		packetBytes: set.ForwardPacketBytes.Or(callPacketBytes), inFlight: map[uint64]int{},
 	}
 }
 
@@ -75,22 +83,41 @@ func NewForwardQueue(k *knobs.Set) ForwardQueue {
 func (q *ForwardQueue) Connect(f Features) { q.open, q.features = true, f }
 
 // Push queues the call and returns ReasonNone. It refuses the call with ReasonNoLeader if the link
-// is down, and with ReasonOverloaded if the queue is full.
-func (q *ForwardQueue) Push(c EncodedCall) cluster.Reason {
-	frames := c.frames
+// is down, and with ReasonOverloaded if the queue is full. now is a time in nanoseconds.
+func (q *ForwardQueue) Push(c EncodedCall, now int64) cluster.Reason {
 	if !q.features.Traces {
-		frames = frames[c.traceBytes:]
+		c.frames = c.frames[c.traceBytes:]
 	}
 	switch {
 	case !q.open:
 		return cluster.ReasonNoLeader
-	case len(q.queued)+len(q.inFlight) >= q.callsMax, q.bytes > 0 && q.bytes+len(frames) > q.bytesMax:
+	case len(q.queued)+len(q.inFlight) >= q.callsMax, q.bytes > 0 && q.bytes+len(c.frames) > q.bytesMax:
 		return cluster.ReasonOverloaded
 	}
-	q.queued = append(q.queued, queuedCall{id: c.id, frames: frames})
-	q.bytes += len(frames)
+	at := sort.Search(len(q.queued), func(i int) bool { return c.keepAlive && !q.queued[i].keepAlive })
+	q.queued = slices.Insert(q.queued, at, queuedCall{c, now})
+	q.bytes += len(c.frames)
 	q.trackCalls(1)
 	return cluster.ReasonNone
+}
+
+// RefuseLate follows each Push. While the link is overloaded, it drops the calls that have waited
+// too long, except keep-alives, and returns their replies. The leader can't see that wait.
+func (q *ForwardQueue) RefuseLate(now int64) (replies []cluster.Reply) {
+	first := sort.Search(len(q.queued), func(i int) bool { return !q.queued[i].keepAlive })
+	late := sort.Search(len(q.queued)-first, func(i int) bool {
+		return now-q.queued[first+i].pushedAt < overload.WaitNanos
+	})
+	if !q.overload.MustRefuse(now, late > 0) {
+		return nil
+	}
+	for _, c := range q.queued[first : first+late] {
+		q.bytes -= len(c.frames)
+		replies = append(replies, cluster.Reply{ID: c.id, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded})
+	}
+	q.queued = slices.Delete(q.queued, first, first+late)
+	q.trackCalls(-late)
+	return replies
 }
 
 // Withdraw drops a call that has not been sent. If it returns true, the call certainly has no
@@ -98,8 +125,13 @@ func (q *ForwardQueue) Push(c EncodedCall) cluster.Reason {
 func (q *ForwardQueue) Withdraw(id uint64) (unsent bool) {
 	i := slices.IndexFunc(q.queued, func(c queuedCall) bool { return c.id == id })
 	if i < 0 {
+		if bytes, sent := q.inFlight[id]; sent {
+			q.overload.Abandoned(bytes)
+			q.inFlight[id] = 0
+		}
 		return false
 	}
+	q.overload.Abandoned(len(q.queued[i].frames))
 	q.bytes -= len(q.queued[i].frames)
 	q.queued = slices.Delete(q.queued, i, i+1)
 	q.trackCalls(-1)
@@ -114,7 +146,7 @@ func (q *ForwardQueue) Take(dst []byte) ([]byte, int) {
 	for n < len(q.queued) && (n == 0 || len(dst)+len(q.queued[n].frames) <= q.packetBytes) {
 		dst = append(dst, q.queued[n].frames...)
 		q.bytes -= len(q.queued[n].frames)
-		q.inFlight[q.queued[n].id] = struct{}{}
+		q.inFlight[q.queued[n].id] = len(q.queued[n].frames)
 		n++
 	}
 	q.queued = slices.Delete(q.queued, 0, n)
@@ -129,7 +161,8 @@ func (q *ForwardQueue) InFlight() int { return len(q.inFlight) }
 func (q *ForwardQueue) Settle(replies []cluster.Reply) []cluster.Reply {
 	known := replies[:0]
 	for i := range replies {
-		if _, ok := q.inFlight[replies[i].ID]; ok {
+		if bytes, ok := q.inFlight[replies[i].ID]; ok {
+			q.overload.Done(bytes)
 			delete(q.inFlight, replies[i].ID)
 			known = append(known, replies[i])
 		}

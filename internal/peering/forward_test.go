@@ -25,13 +25,13 @@ func transfer(id uint64) EncodedCall { return EncodeCall(&Call{ID: id, Kind: Cal
 func TestACallThatLeftCanNotBeWithdrawn(t *testing.T) {
 	q := connectedQueue(Features{})
 	for id := uint64(1); id <= 3; id++ {
-		require.Equal(t, cluster.ReasonNone, q.Push(transfer(id)))
+		require.Equal(t, cluster.ReasonNone, q.Push(transfer(id), 0))
 	}
 	require.True(t, q.Withdraw(2))
 	_, n := q.Take(nil)
 	require.Equal(t, 2, n)
 	require.False(t, q.Withdraw(1))
-	require.Equal(t, cluster.ReasonNone, q.Push(transfer(4)))
+	require.Equal(t, cluster.ReasonNone, q.Push(transfer(4), 0))
 	replies, unsent := q.Disconnect()
 	require.Equal(t, []cluster.Reply{
 		{ID: 4, Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader},
@@ -40,14 +40,14 @@ func TestACallThatLeftCanNotBeWithdrawn(t *testing.T) {
 	}, replies)
 	require.Equal(t, 1, unsent)
 	require.Zero(t, q.bytes)
-	require.Equal(t, cluster.ReasonNoLeader, q.Push(transfer(5)))
+	require.Equal(t, cluster.ReasonNoLeader, q.Push(transfer(5), 0))
 }
 
 func TestACallGetsOneReply(t *testing.T) {
 	q := connectedQueue(Features{})
-	q.Push(transfer(1))
+	q.Push(transfer(1), 0)
 	q.Take(nil)
-	q.Push(transfer(2))
+	q.Push(transfer(2), 0)
 	require.Equal(t, []cluster.Reply{{ID: 1}}, q.Settle([]cluster.Reply{{ID: 2}, {ID: 1}, {ID: 1}, {ID: 9}}))
 	require.True(t, q.Withdraw(2))
 }
@@ -60,7 +60,7 @@ func TestATraceGoesOnlyToWhoTakesIt(t *testing.T) {
 	traced.Trace = Trace{Parent: "00-parent"}
 	for _, announced := range []bool{false, true} {
 		q := connectedQueue(Features{Traces: announced})
-		require.Equal(t, cluster.ReasonNone, q.Push(EncodeCall(&traced)))
+		require.Equal(t, cluster.ReasonNone, q.Push(EncodeCall(&traced), 0))
 		sent, _ := q.Take(nil)
 		if !announced {
 			require.Equal(t, appendCall(nil, plain), sent)
@@ -75,9 +75,9 @@ func TestATraceGoesOnlyToWhoTakesIt(t *testing.T) {
 func TestForwardedRequestsAreBounded(t *testing.T) {
 	q := connectedQueue(Features{})
 	for id := range uint64(forwardCallsMax) {
-		require.Equal(t, cluster.ReasonNone, q.Push(transfer(id)))
+		require.Equal(t, cluster.ReasonNone, q.Push(transfer(id), 0))
 	}
-	require.Equal(t, cluster.ReasonOverloaded, q.Push(transfer(1<<40)))
+	require.Equal(t, cluster.ReasonOverloaded, q.Push(transfer(1<<40), 0))
 
 	a := NewAnswerQueue(&knobs.Set{AcceptedCalls: 2})
 	require.Len(t, a.Admit([]Call{{ID: 1}, {ID: 2}, {ID: 3}}), 2)
@@ -128,4 +128,65 @@ func FuzzReply(f *testing.F) {
 		require.NoError(t, err)
 		require.Equal(t, r, again)
 	})
+}
+
+func write(id uint64, kind kv.CommandKind) EncodedCall {
+	command := put("k", "v")
+	if kind == kv.KeepAlive {
+		command = &kv.Command{Kind: kv.KeepAlive, Lease: id}
+	}
+	return EncodeCall(&Call{ID: id, Kind: CallWrite, Command: command})
+}
+
+// takeIDs sends one packet, and returns the ids of its calls.
+func takeIDs(t *testing.T, q *ForwardQueue) (ids []uint64) {
+	packet, _ := q.Take(nil)
+	calls, err := DecodeCalls(1, packet)
+	require.NoError(t, err)
+	for i := range calls {
+		ids = append(ids, calls[i].ID)
+	}
+	return ids
+}
+
+func TestKeepAlivesOvertakeOtherCallsButNotEachOther(t *testing.T) {
+	q := connectedQueue(Features{})
+	for i, kind := range []kv.CommandKind{kv.Put, kv.KeepAlive, kv.Put, kv.KeepAlive, kv.Put} {
+		q.Push(write(uint64(i+1), kind), 0)
+	}
+	require.Equal(t, []uint64{2, 4, 1, 3, 5}, takeIDs(t, q))
+}
+
+// For 30 s, 20 puts and a keep-alive arrive each second, and the link carries 10 calls.
+func TestASlowLinkRefusesCallsOnlyIfCallersGiveUp(t *testing.T) {
+	const step, patience = 50_000_000, 100 // in nanoseconds, and in steps
+	for _, givesUp := range []bool{false, true} {
+		q := connectedQueue(Features{})
+		q.packetBytes = 1
+		refused, longestWait := 0, uint64(0)
+		for id := uint64(1); id <= 600; id++ {
+			kind := kv.Put
+			if id%20 == 0 {
+				kind = kv.KeepAlive
+			}
+			q.Push(write(id, kind), int64(id*step))
+			for _, r := range q.RefuseLate(int64(id * step)) {
+				require.NotZero(t, r.ID%20, "a keep-alive is not refused")
+				require.Equal(t, cluster.Reply{ID: r.ID, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded}, r)
+				refused++
+			}
+			if givesUp && id > patience {
+				q.Withdraw(id - patience)
+			}
+			if id%2 == 0 {
+				sent := takeIDs(t, q)[0]
+				q.Settle([]cluster.Reply{{ID: sent}})
+				if id > 400 {
+					longestWait = max(longestWait, id-sent)
+				}
+			}
+		}
+		require.Equal(t, givesUp, refused > 0)
+		require.Equal(t, givesUp, longestWait*step < 1e9, "a call waits for %d steps", longestWait)
+	}
 }

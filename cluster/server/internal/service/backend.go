@@ -110,9 +110,6 @@ type Backend interface {
 	Stopping() <-chan struct{}
 }
 
-// canceler is a Backend that drops a write whose caller has gone, if that is still possible.
-type canceler interface{ Cancel(*Request) }
-
 // PeerDirectory has what a node has learned about other nodes from their handshakes, and the
 // replicated membership does not record.
 type PeerDirectory interface {

@@ -119,7 +119,7 @@ func (c *Call) submit(ctx context.Context) cluster.Reply {
 	case <-c.ready:
 		answered = true
 	case <-ctx.Done():
-		if backend, ok := s.Backend.(canceler); ok && c.Kind == Write {
+		if backend, ok := s.Backend.(interface{ Cancel(*Request) }); ok && c.Kind == Write {
 			backend.Cancel(&c.Request)
 		}
 	case <-c.timer.C:

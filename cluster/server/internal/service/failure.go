@@ -176,7 +176,8 @@ func (s *Service) FailureDetail(f *Failure) string {
 		return fmt.Sprintf("it is %d bytes on this node (storage.disk-reserve)", s.DiskReserveBytes)
 	case outcome.ReasonOverloaded:
 		return fmt.Sprintf("the limit is %d requests in progress (server.pending-max), fewer if they are "+
-			"large, or while this node or others are near their memory limit (memory-limit)", s.PendingMax)
+			"large, while this node or others are near their memory limit (memory-limit), or while writes arrive "+
+			"faster than the nodes' links or disks carry them", s.PendingMax)
 	case outcome.ReasonSequenceOutOfWindow:
 		return fmt.Sprintf("the limit is %d after the acknowledged one (kv.session-window)", s.SessionWindow)
 	case outcome.ReasonRequestKeysFull:
