@@ -86,3 +86,6 @@ func TestOnlyANodeThatForwardsWritesNeedsItsForwardingLink(t *testing.T) {
 		require.Equal(t, c.reports, len(h.queue.close(cluster.ReasonStopping).Events) == 1, name)
 	}
 }
+
+// The server finds this method by a type assertion.
+var _ interface{ Cancel(*server.Request) } = (*Host)(nil)

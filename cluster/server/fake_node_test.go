@@ -33,6 +33,7 @@ type fakeNode struct {
 	quit     chan struct{}
 	ended    chan struct{}
 	watchers sync.Map // the keys are the open *fakeWatcher
+	canceled sync.Map // the keys are those of the canceled writes
 
 	mu       sync.Mutex
 	machine  *kv.Machine
@@ -76,6 +77,8 @@ func (n *fakeNode) Submit(requests ...*Request) {
 	n.mu.Unlock()
 	signal(n.wake)
 }
+
+func (n *fakeNode) Cancel(r *Request) { n.canceled.Store(string(r.Command.Key), true) }
 
 func (n *fakeNode) run() {
 	defer close(n.ended)

@@ -362,6 +362,8 @@ func TestClientGoesAway(t *testing.T) {
 	eventually(t, "queued", func() bool { return g.node.queued() == 1 })
 	conn.Close()
 	eventually(t, "the handler returned", func() bool { return strings.Contains(g.logged.String(), "OUTCOME_UNKNOWN") })
+	_, canceled := g.node.canceled.Load("gone")
+	require.True(t, canceled, "the node learns that the caller has gone")
 	require.Equal(t, int64(4), g.Admission.Bytes().Used())
 	for i := range 50 { // calls that would reuse the buffers
 		r, _ := g.send(fmt.Sprintf("GET /v1/x%d?consistency=stale", i), "", "-")
