@@ -38,10 +38,10 @@ type call struct {
 	expected uint64 // the revision that a condition expects, or that a compaction names
 	// key and value are shared by all attempts and never modified.
 	key, value   []byte
-	historyIndex int          // the operation's index in the history; -1 if it is not recorded
-	isFinalCheck bool         // see finalChecks
-	firstResult  *kv.Result   // the first result under this call's request key
-	load         *loadChecker // gets the outcome of a put of plan.Load
+	historyIndex int         // the operation's index in the history; -1 if it is not recorded
+	isFinalCheck bool        // see finalChecks
+	firstResult  *kv.Result  // the first result under this call's request key
+	load         *loadClient // gets the outcome of a put of plan.Load
 }
 
 func (w *World) addClients() {
@@ -236,7 +236,7 @@ func (k *call) end(d *policy.Decision, a *answer) {
 		c.w.checkFinalRequest(k, d, a)
 	}
 	if k.load != nil {
-		k.load.recordPut(k, d)
+		k.load.checkPut(k, d)
 	}
 	if d.Outcome == policy.Done {
 		c.recordAnswer(k, a)

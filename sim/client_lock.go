@@ -28,6 +28,7 @@ type lockClient struct {
 	lock   string
 	fence  uint64 // the fencing token while it holds the lock, otherwise 0
 	writes int
+	pinned *process // gets all requests, if the client only renews the lease of plan.Load
 }
 
 // locksCount is the number of locks. Their keys sort after the keys that other clients list.
@@ -85,11 +86,15 @@ func onGrantLease(w *World, ev *event) {
 	if h.generation != ev.b || w.healed {
 		return
 	}
-	number := ev.a // copied, because ev is reused before the answer arrives
 	h.generation++
 	h.lease, h.leasePolicy, h.crashed, h.revoking, h.fence = 0, policy.Lease{}, false, false, 0
 	h.lock = fmt.Sprintf("lock%d", 1+h.random.Below(locksCount))
-	ttl := h.random.Between(1000, leaseTTLMillisMax)
+	h.grantLease(h.random.Between(1000, leaseTTLMillisMax))
+}
+
+// grantLease requests a lease with a TTL in milliseconds, renews it, and acquires the lock, if any.
+func (h *lockClient) grantLease(ttl int64) {
+	w, number := h.w, uint64(h.number)
 	h.submit(kv.Command{Kind: kv.GrantLease, TTLMillis: uint64(ttl)},
 		func(d *policy.Decision, a *answer, sent int64) {
 			if d.Outcome != policy.Done {
@@ -100,7 +105,9 @@ func onGrantLease(w *World, ev *event) {
 			h.leasePolicy.Renewed(w.now, sent, int64(a.result.TTLMillis)*1_000_000)
 			h.emit("grant", h.lease)
 			w.at(max(w.now, h.leasePolicy.RenewAt()), onRenewLease, number, h.generation, nil)
-			w.after(0, onAcquireLock, number, h.generation, nil)
+			if h.lock != "" {
+				w.after(0, onAcquireLock, number, h.generation, nil)
+			}
 		})
 }
 
@@ -223,6 +230,9 @@ func (h *lockClient) crash() {
 // outcome, the answer, and the time at which the answered attempt was sent.
 func (h *lockClient) submit(c kv.Command, done func(d *policy.Decision, a *answer, sent int64)) {
 	k, generation := newWrite(&c, nil), h.generation
+	if h.pinned != nil {
+		k.op.Pinned, k.op.Node = true, int(h.pinned.number)-1
+	}
 	k.done = func(d *policy.Decision, a *answer) {
 		if h.generation == generation {
 			done(d, a, k.sent)

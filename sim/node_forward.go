@@ -59,11 +59,8 @@ const (
 	forwardQueueTimeMax = 2_000_000
 	retransmitEvery     = 20_000_000
 	linkSilenceMax      = 3_000_000_000
+	socketBufferTime    = 200_000_000 // of a narrow link's traffic; with more, a write blocks
 )
-
-// socketBufferTime is how many nanoseconds of a narrow link's traffic a socket takes before a write
-// blocks; see plan.Network.Connections.
-const socketBufferTime = 200_000_000
 
 // tracedCall is the trace context of the calls from every second process.
 var tracedCall = peering.Trace{Parent: "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01", State: "sim=1"}

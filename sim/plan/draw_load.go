@@ -23,7 +23,7 @@ func (d *generator) drawLoadPlan() bool {
 		return false
 	}
 	*p = Plan{
-		Version: Version, Seed: p.Seed, Profile: p.Profile, Nodes: 3, Safety: loadStart, Liveness: 30 * second,
+		Version: Version, Seed: p.Seed, Profile: p.Profile, Nodes: 3, Safety: 2 * loadStart, Liveness: 30 * second,
 		Node: Node{
 			Tick: 100 * milli, ElectionTicks: 5, HeartbeatTicks: 1, RequestTicks: 100, SnapshotEntries: 1000,
 			TailEntries: 1000, SegmentBytes: 16 << 10, FoundingVersion: FoundingVersionMax, HistoryBytes: 2000,
@@ -64,17 +64,11 @@ func (d *generator) narrowLaggard() {
 	if p.Clients.Padding < putOverheadBytes {
 		n.Knobs.SnapshotChunkBytes, n.TailEntries = 1024, 2
 	}
-	laggard, blocked := d.addLaggard()
+	node, blocked := d.addLaggard()
 	if percent < 100 && d.Below(3) > 0 {
-		pause := d.duration(second, 2*second)
+		at, pause := l.At+blocked+d.duration(0, transferTime/3), d.duration(second, 2*second)
+		p.Faults = append(p.Faults, Fault{At: at, For: pause, Do: Busy, Node: Number(node)})
 		blocked += pause
-		p.Faults = append(p.Faults, Fault{
-			At: l.At, When: SendsSnapshot, After: d.duration(0, transferTime/2), For: pause, Do: Busy, Node: Number(laggard),
-		})
-		if l.At > loadStart { // the transfer has begun before the load
-			f := &p.Faults[len(p.Faults)-1]
-			f.At, f.When, f.After = l.At+f.After, "", 0
-		}
 		n.Knobs.TailBytes = pick(d, n.Knobs.TailBytes, 65536, 65536) // the backlog may fit in memory
 	} else if d.Below(2) == 0 {
 		p.Cost.MemoryBytes = 4*store + 64<<10
@@ -85,11 +79,10 @@ func (d *generator) narrowLaggard() {
 	p.Safety = l.At + 7*transferTime
 	if percent < 100 {
 		// The link's spare share must carry the snapshot, and make up for the time that it is idle.
-		l.Laggard, l.CatchUp = laggard, (transferTime+blocked)*catchUpPercent/Duration(100-percent)
+		l.Laggard, l.CatchUp = node, (transferTime+blocked)*catchUpPercent/Duration(100-percent)
 		p.Safety = l.At + l.CatchUp + second
 	}
-	p.Faults = append(p.Faults,
-		Fault{At: loadStart, For: p.Safety - loadStart, Do: Narrow, Node: Number(laggard), Rate: rate + heartbeatBytes})
+	d.addFault(Fault{At: loadStart, For: p.Safety, Do: Narrow, Node: Number(node), Rate: rate + heartbeatBytes})
 }
 
 // addLaggard adds a node that lacks the store's data at loadStart: a restarted, a wiped or a new
@@ -113,20 +106,17 @@ func (d *generator) addLaggard() (node int, blocked Duration) {
 	return 3, second / 2
 }
 
-// overwriteLeaderEntries lets node 1 save a snapshot for the laggard, and then take writes that
+// overwriteLeaderEntries lets node 1 save a snapshot for the laggard, and then take a write that
 // another leader overwrites. Node 1 leads again when the load begins, so its segments hold two
-// entries for some of the indexes that the laggard needs.
+// entries for an index that the laggard needs.
 func (d *generator) overwriteLeaderEntries() {
 	p, cut := d.p, loadStart+second/2
 	d.addOperatorAction(loadStart-second/2, Transfer, 1)
 	p.Faults = append(p.Faults, Fault{At: cut, For: 3 * second / 2, Do: Isolate, Node: Number(1)})
-	for i := range 1 + d.Below(2) {
-		p.Operations = append(p.Operations, Operation{
-			At: cut + Duration(i+1)*20*milli, Client: 1, Do: Put, Key: "k1", Target: Deposed, Number: len(p.Operations) + 1,
-		})
-	}
-	p.Operations = append(p.Operations,
-		Operation{At: cut + 2*second, Client: 1, Do: Transfer, Node: 1, Target: Leader, Number: len(p.Operations) + 1})
+	d.addOperatorAction(cut+20*milli, Put, 0)
+	put := &p.Operations[len(p.Operations)-1]
+	put.Key, put.Target = "k1", Deposed
+	d.addOperatorAction(cut+2*second, Transfer, 1)
 	p.Load.At = cut + 2*second + second/4
 }
 
@@ -142,12 +132,11 @@ func (d *generator) slowQuorum() {
 		l.Capacity, l.Burst, percent = 0, pick(d, 1, capacity, 3*capacity/2), pick(d, 50, 80)
 	}
 	rate := d.setLoad(capacity, percent)
-	slow := pick(d, Fault{Do: Narrow, Rate: rate + heartbeatBytes}, Fault{Do: Narrow, Rate: rate + heartbeatBytes},
-		Fault{Do: DiskSlow, Rate: rate}, Fault{Do: DiskSlow, Latency: 800 * milli})
+	narrow := Fault{Do: Narrow, Rate: rate + heartbeatBytes}
+	slow := pick(d, narrow, narrow, Fault{Do: DiskSlow, Rate: rate}, Fault{Do: DiskSlow, Latency: 800 * milli})
 	if slow.Latency > 0 { // a sync carries one batch, which is one entry
 		p.Node.EntryBytes, p.Node.MessageBytes = int(Duration(rate)*slow.Latency/second), rate/2
 	}
-	down := loadStart - second/2
-	slow.At, slow.For, slow.Node = loadStart, p.Safety-loadStart, Follower
-	p.Faults = append(p.Faults, Fault{At: down, For: p.Safety - down, Do: Crash, Node: Follower}, slow)
+	slow.At, slow.For, slow.Node = loadStart, p.Safety, Follower
+	p.Faults = append(p.Faults, Fault{At: loadStart - second/2, For: p.Safety, Do: Crash, Node: Follower}, slow)
 }

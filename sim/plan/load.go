@@ -1,9 +1,6 @@
 package plan
 
-import (
-	"errors"
-	"fmt"
-)
+import "fmt"
 
 // Load describes a client that sends puts at a fixed rate, whether or not they are answered, from
 // At until the end of the phase with faults. Each put has Clients.Padding and a single attempt.
@@ -38,15 +35,11 @@ func (l *Load) validate(p *Plan) error {
 	switch {
 	case *l == Load{}:
 	case l.Every < milli || l.Burst < 1 || l.Burst > loadBurstMax:
-		return fmt.Errorf("load: a burst of %d every %v; 1 to %d, and at least %v", l.Burst, l.Every, loadBurstMax, milli)
-	case min(l.At, l.Lease, l.CatchUp) < 0 || max(l.At, l.Every, l.Lease, l.CatchUp) > DurationMax:
-		return fmt.Errorf("load: a time is not within 0 to %v", DurationMax)
-	case min(l.Capacity, l.LogBytes) < 0:
-		return fmt.Errorf("load: capacity %d and log_bytes %d; at least 0", l.Capacity, l.LogBytes)
+		return fmt.Errorf("load: a burst of %d every %v; 1 to %d, and at least 1ms", l.Burst, l.Every, loadBurstMax)
+	case min(l.At, l.Lease, l.CatchUp) < 0 || min(l.Capacity, l.LogBytes) < 0:
+		return fmt.Errorf("load: %+v; no field is below 0", *l)
 	case l.Laggard != 0 && (!p.isNode(l.Laggard) || l.CatchUp == 0):
 		return fmt.Errorf("load: laggard %d; the number of a node, with a time catch_up", l.Laggard)
-	case l.AtFollower && !p.Clients.Forward:
-		return errors.New("load: at_follower needs clients with forward")
 	}
 	return nil
 }
