@@ -76,15 +76,18 @@ func TestPlansThatAreWrongSaySo(t *testing.T) {
 			p.Node.LeaseReads = true
 			p.Faults = []Fault{{Do: ClockJump, Node: Any, Latency: 1}}
 		},
-		"ppm from 1":         func(p *Plan) { p.Faults = []Fault{{Do: Lose}} },
-		"number 1;":          func(p *Plan) { p.Operations[1].Number, p.Operations[0].Number = 1, 1 },
-		"a tick":             func(p *Plan) { p.Node.Tick = 1 },
-		"election_ticks":     func(p *Plan) { p.Node.ElectionTicks = 1 },
-		"segment_bytes":      func(p *Plan) { p.Node.SegmentBytes = 1 },
-		"none is below 0":    func(p *Plan) { p.Node.Inflight = -1 },
-		"peer \"77\"":        func(p *Plan) { p.Faults = []Fault{{Do: OneWay, Node: Any, Peer: "77"}} },
-		"peer \"leader\"":    func(p *Plan) { p.Faults = []Fault{{Do: OneWay, Node: Any, Peer: Leader}} },
-		"message \"MsgFoo\"": func(p *Plan) { p.Faults = []Fault{{Do: Lose, PPM: 5, Message: "MsgFoo"}} },
+		"ppm from 1":          func(p *Plan) { p.Faults = []Fault{{Do: Lose}} },
+		"a burst of 0":        func(p *Plan) { p.Load = Load{Every: second} },
+		"no field is below 0": func(p *Plan) { p.Load = Load{Every: second, Burst: 1, Capacity: -1} },
+		"laggard 77":          func(p *Plan) { p.Load = Load{Every: second, Burst: 1, Laggard: 77, CatchUp: second} },
+		"number 1;":           func(p *Plan) { p.Operations[1].Number, p.Operations[0].Number = 1, 1 },
+		"a tick":              func(p *Plan) { p.Node.Tick = 1 },
+		"election_ticks":      func(p *Plan) { p.Node.ElectionTicks = 1 },
+		"segment_bytes":       func(p *Plan) { p.Node.SegmentBytes = 1 },
+		"none is below 0":     func(p *Plan) { p.Node.Inflight = -1 },
+		"peer \"77\"":         func(p *Plan) { p.Faults = []Fault{{Do: OneWay, Node: Any, Peer: "77"}} },
+		"peer \"leader\"":     func(p *Plan) { p.Faults = []Fault{{Do: OneWay, Node: Any, Peer: Leader}} },
+		"message \"MsgFoo\"":  func(p *Plan) { p.Faults = []Fault{{Do: Lose, PPM: 5, Message: "MsgFoo"}} },
 		"each at most once": func(p *Plan) {
 			p.Faults = []Fault{{Do: Partition, Groups: [][]int{{1, 2}, {2}}}}
 		},
