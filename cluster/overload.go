@@ -10,13 +10,9 @@ import (
 // While more writes arrive than its quorum's links or disks can carry, a leader refuses those that
 // wait too long. Keep-alives overtake the queue, but no batch, so batches on a slow link are small.
 
-const (
-	// overtakingMax bounds the keep-alives that overtake for one batch. It is half a batch, so that
-	// they can't starve other writes.
-	overtakingMax = 2048
-	// batchBytesMin is the size below which a slow link does not shrink a batch.
-	batchBytesMin = 16 << 10
-)
+// overtakingMax bounds the keep-alives that overtake for one batch. It is half a batch, so that
+// they can't starve other writes.
+const overtakingMax = 2048
 
 // refuseIfOverloaded runs at each tick. It spares enough writes to fill the next batch, because on
 // a slow disk those wait for longer than overload.WaitNanos under any load.
@@ -84,7 +80,7 @@ func (l *batchLimit) isReached(bytes int) bool { return l.bytes > 0 && bytes >= 
 func (l *batchLimit) onApplied(bytes int, c *Config) {
 	switch {
 	case l.linkTicks > c.ElectionTicks:
-		l.bytes = max(batchBytesMin, bytes*c.ElectionTicks/l.linkTicks)
+		l.bytes = max(int(c.MessageBytesMax/64), bytes*c.ElectionTicks/l.linkTicks)
 	case l.bytes >= int(c.MessageBytesMax):
 		l.bytes = 0
 	case 2*l.linkTicks <= c.ElectionTicks && 2*bytes >= l.bytes:

@@ -166,7 +166,11 @@ func (c *Client) retry(now int64, random uint64, op *Operation, a *Answer) Decis
 	}
 	op.tried = 0
 	at := now + c.backoff(random, op, a)
-	if op.Deadline != 0 && at >= op.Deadline {
+	needs := int64(0) // a write that an overloaded cluster admits too late would only add to its load
+	if a.Reason == ReasonOverloaded && op.attempt > 1 && op.mayWrite() && !op.Urgent {
+		needs = min(4*(now-op.sentAt), c.config.AttemptTime)
+	}
+	if op.Deadline != 0 && at+needs >= op.Deadline {
 		return c.stopLate(op)
 	}
 	op.state = stateWaiting
