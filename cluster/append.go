@@ -239,6 +239,7 @@ func (n *Node) deliver(messages []*raftpb.Message) {
 		if m.GetType() == raftpb.MsgAppResp {
 			n.noteAcknowledgement(m)
 			n.attachTerm(m)
+			n.reportCatchingUp(m)
 		}
 		n.effects.Messages = addResponse(n.effects.Messages, m)
 	}

@@ -184,7 +184,7 @@ func (n *Node) assertSnapshots(backupWanted bool) {
 	invariant.Assert(e.Backup == nil || backupWanted, "a backup starts in the Step that requests it")
 	invariant.Assert(c.snapshot.Index+s.since.entries <= applied,
 		"the %d entries since snapshot %d are applied (%d)", s.since.entries, c.snapshot.Index, applied)
-	invariant.Assert(c.snapshot.Index <= n.before.snapshot || s.compacted == c.snapshot.Index || c.retaining,
+	invariant.Assert(c.snapshot.Index <= n.before.snapshot || s.compacted == c.snapshot.Index || len(s.laggards) > 0,
 		"the log is compacted (%d) up to a new snapshot (%d)", e.Compact, c.snapshot.Index)
 	if saves {
 		invariant.Equal(s.saving.waiting == nil, s.saving.mark.Index <= c.lastDurable,

@@ -256,8 +256,8 @@ func (n *Node) assertTrimmed() {
 	}
 	if runs := c.retained.runs; len(runs) > 0 {
 		invariant.Equal(runs[len(runs)-1].last, c.offset, "the retained entries lead up to the cache")
-		invariant.Assert(len(s.laggards) > 0, "the entries after %d are retained for a laggard", c.base())
 	}
+	invariant.Assert(c.base() == c.offset || len(s.laggards) > 0, "a laggard needs the entries after %d", c.base())
 	usual, pinned := n.tailBounds()
 	kept, pins := uint64(len(c.entries)), s.saving != nil || len(s.laggards) > 0
 	fits := func(t tailBounds) bool { return kept <= t.entries && c.bytes <= t.bytes }

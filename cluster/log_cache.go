@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 
 	"go.etcd.io/raft/v3"
@@ -25,12 +26,10 @@ type logCache struct {
 	// The applied index may be higher.
 	lastDurable uint64
 
-	// retained describes the entries up to offset that stay on disk for laggards, and readAhead
-	// holds those that were read for each. trim adds to them while retaining is set.
-	retained   retainedLog
-	retaining  bool
-	readAhead  [][]*raftpb.Entry
-	backlogMax backlogBounds
+	// retained describes the entries up to offset, and readAhead holds those that were read from
+	// disk for each laggard.
+	retained  retainedLog
+	readAhead [][]*raftpb.Entry
 
 	// snapshot is the newest snapshot whose file is durable on this node, or zero; see
 	// canSendSnapshot.
@@ -94,10 +93,7 @@ func (c *logCache) lastCached() uint64 { return c.offset + uint64(len(c.entries)
 
 // base returns the index before the first entry that is in memory or retained on disk.
 func (c *logCache) base() uint64 {
-	if len(c.retained.runs) > 0 {
-		return c.retained.base
-	}
-	return c.offset
+	return min(cmp.Or(c.retained.base, c.offset), c.offset)
 }
 
 // append adds entries. They replace any cached entries from the first one's index on.
@@ -143,9 +139,7 @@ func (c *logCache) trim(limit, entriesMax, bytesMax uint64) {
 	if n == 0 {
 		return
 	}
-	if c.retaining {
-		c.retained.add(SnapshotMark{Index: c.offset, Term: c.offsetTerm}, c.entries[:n])
-	}
+	c.retained.add(SnapshotMark{Index: c.offset, Term: c.offsetTerm}, c.entries[:n])
 	c.offset, c.offsetTerm = c.entries[n-1].GetIndex(), c.entries[n-1].GetTerm()
 	clear(c.entries[:n]) // let the garbage collector free the entries
 	c.entries = c.entries[n:]
@@ -231,12 +225,4 @@ func (c *logCache) canSendSnapshot() bool {
 		return false
 	}
 	return index >= c.offset || c.backlogFits(index, 2)
-}
-
-// backlogFits reports whether the entries after index, which must be retained, stay within the
-// bounds on a backlog even if they grow by a factor.
-func (c *logCache) backlogFits(index, factor uint64) bool {
-	entries, bytes := factor*(c.lastCached()-index), factor*(c.retained.bytesAfter(index)+c.bytes)
-	most := c.backlogMax
-	return bytes <= most.bytes || (entries <= most.pinned.entries && bytes <= most.pinned.bytes)
 }

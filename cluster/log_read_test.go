@@ -17,6 +17,7 @@ type catchUpScenario struct {
 	*hangScenario
 	transfer  *raftpb.Message // the MsgSnap under way
 	snapshots int
+	leading   uint64
 }
 
 // pinnedEntries is the most entries that newHangScenario keeps in memory for a laggard.
@@ -24,10 +25,11 @@ const pinnedEntries = pinnedTailFactor * 5
 
 // newCatchUpScenario fills the store with a value of the given size, and starts the transfer.
 func newCatchUpScenario(t *testing.T, storeBytes int, readsLog bool) *catchUpScenario {
-	s := &catchUpScenario{hangScenario: newHangScenario(t, 3)}
-	config := &s.leaderNode().config
-	config.ReadsLog, config.SnapshotEntries, config.MessageBytesMax = readsLog, 30, 200
-	s.nodes[1].appended, s.nodes[3].crashed = map[uint64]*raftpb.Entry{}, true
+	s := &catchUpScenario{hangScenario: newHangScenario(t, 3), leading: 1}
+	for _, a := range s.nodes {
+		a.node.config.ReadsLog, a.appended = readsLog, map[uint64]*raftpb.Entry{}
+	}
+	s.leaderNode().config.SnapshotEntries, s.nodes[3].crashed = 30, true
 	large := &kv.Command{Kind: kv.Put, Key: []byte("large"), Value: []byte(strings.Repeat("x", storeBytes))}
 	s.step(1, Event{Kind: EventPropose, ID: 9000, Command: large})
 	s.load(10)
@@ -45,26 +47,29 @@ func newCatchUpScenario(t *testing.T, storeBytes int, readsLog bool) *catchUpSce
 	return s
 }
 
-func (s *catchUpScenario) leaderNode() *Node { return s.nodes[1].node }
+func (s *catchUpScenario) leaderNode() *Node { return s.nodes[s.leading].node }
 
 // load commits that many writes, one in each tick.
 func (s *catchUpScenario) load(writes int) {
 	for range writes {
-		require.Equal(s.t, Done, s.replies[s.write(1)].Outcome)
+		require.Equal(s.t, Done, s.replies[s.write(s.leading)].Outcome)
 		s.advanceTicks(1)
 	}
 }
 
 func (s *catchUpScenario) finishTransfer() {
+	if s.transfer == nil {
+		return
+	}
 	s.deliverOne(s.transfer)
 	s.transfer = nil
-	s.step(1, Event{Kind: EventSnapshotSent, Peer: 3})
+	s.step(s.leading, Event{Kind: EventSnapshotSent, Peer: 3})
 	s.exchange()
 }
 
 // answerRead performs the leader's pending read, if any. change may alter the result.
 func (s *catchUpScenario) answerRead(change func(*Event)) {
-	a := s.nodes[1]
+	a := s.nodes[s.leading]
 	read := a.read
 	if read == nil {
 		return
@@ -77,7 +82,7 @@ func (s *catchUpScenario) answerRead(change func(*Event)) {
 	if change != nil {
 		change(&event)
 	}
-	s.step(1, event)
+	s.step(s.leading, event)
 }
 
 // catchUp continues the writes until node 3 has applied all, and returns why the leader sent the
@@ -208,23 +213,63 @@ func TestADeposedLeaderReleasesItsSegments(t *testing.T) {
 	require.Equal(t, s.leaderNode().Snapshot().Index, s.nodes[1].compacted)
 }
 
+// A follower that merely lags gets a snapshot, as the settings of the tail promise.
+func TestANewLeaderInheritsALaggard(t *testing.T) {
+	for name, c := range map[string]struct {
+		restarts, compacted bool
+		snapshots           int
+		cause               ResendCause
+	}{
+		"from its disk":                 {snapshots: 1},
+		"unless it has compacted":       {compacted: true, snapshots: 2, cause: ResendNewLeader},
+		"unless the follower only lags": {restarts: true, snapshots: 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newCatchUpScenario(t, 100_000, true)
+			if c.compacted {
+				s.nodes[2].node.config.SnapshotEntries = 30
+			}
+			s.load(2 * pinnedEntries)
+			s.finishTransfer()
+			if c.restarts {
+				s.start(3)
+			}
+			s.step(1, Event{Kind: EventTransfer, ID: 5000, Peer: 2})
+			s.advanceTicks(2)
+			s.leading = 2
+			require.Equal(t, c.cause, s.catchUp())
+			require.Equal(t, c.snapshots, s.snapshots)
+		})
+	}
+}
+
 func TestRetainedEntriesKeepTheirTerms(t *testing.T) {
 	terms := []uint64{0, 1, 1, 2, 2, 2, 2, 2, 5, 7, 7, 7}
-	for released := range uint64(len(terms)) {
-		c := &logCache{retaining: true, retained: retainedLog{runBytes: 2 * entryOverheadBytes}}
-		for i := uint64(1); i < uint64(len(terms)); i++ {
-			c.append([]*raftpb.Entry{{Index: new(i), Term: new(terms[i])}})
-			c.trim(i, 1, 0)
-		}
-		c.retained.releaseTo(released)
-		require.Equal(t, min(released, c.offset), c.base())
+	c := &logCache{retained: retainedLog{base: 1, max: backlogBounds{bytes: backlogRuns * entryOverheadBytes}}}
+	for i := uint64(1); i < uint64(len(terms)); i++ {
+		c.append([]*raftpb.Entry{{Index: new(i), Term: new(terms[i])}})
+		c.trim(i, 1, 0)
+	}
+	c.retained.max = backlogBounds{}
+	for ; c.retained.base <= c.offset; c.retained.base++ {
+		c.forgetOldRuns()
 		for i, want := range terms {
 			term, err := c.Term(uint64(i))
 			if uint64(i) < c.base() {
 				require.ErrorIs(t, err, raft.ErrCompacted)
 			} else {
-				require.Equal(t, want, term, "entry %d after a release up to %d", i, released)
+				require.Equal(t, want, term, "entry %d with the base %d", i, c.base())
 			}
 		}
+	}
+}
+
+func TestTheDescriptionOfTrimmedEntriesIsBounded(t *testing.T) {
+	s := newHangScenario(t, 3)
+	for range 20 * pinnedEntries {
+		s.write(1)
+	}
+	for _, id := range s.ids() {
+		require.LessOrEqual(t, len(s.nodes[id].node.log.retained.runs), backlogRuns+2)
 	}
 }

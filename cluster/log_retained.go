@@ -7,47 +7,63 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// retainedLog describes the entries that a leader has trimmed from its log cache, and keeps on disk
-// for laggards. They are applied and durable, so they never change. Only their terms and sizes are
-// in memory, which is all that raft needs to match a follower's log.
+// retainedLog describes the newest entries that were trimmed from the log cache. They are applied
+// and durable, so they never change. Only their terms and sizes are in memory, which is all that
+// raft needs to match a follower's log.
+//
+// A leader offers raft those that laggards need, and keeps them on disk. The others may have been
+// compacted. Every node describes them, because it may inherit a laggard from an earlier leader.
 type retainedLog struct {
-	// base is the index before the first retained entry. It is valid only if there are runs.
-	base uint64
-	// runs cover the indexes from base up to the cache's offset, or are empty.
+	// runs are consecutive, and end at the cache's offset. The log is described from the last index
+	// of the first one on.
 	runs []entryRun
-	// runBytes is the size at which a run ends, and so the precision of bytesAfter.
-	runBytes uint64
+	// base is the index after which entries are offered to raft, or 0 if none are.
+	base uint64
+	max  backlogBounds
 }
 
 // entryRun is a sequence of entries with the same term.
 type entryRun struct {
 	last, term uint64
-	// from and end are the sizes of all entries that were added before this run, and up to its end.
-	from, end uint64
+	end        uint64 // the size of all entries that were added up to the last one
 }
+
+// backlogRuns is how many runs make a full backlog, whose size is known to within one of them.
+const backlogRuns = 32
 
 // add records consecutive entries. previous is the index and term of the entry before them.
 func (r *retainedLog) add(previous SnapshotMark, entries []*raftpb.Entry) {
 	if len(r.runs) == 0 {
-		r.base, r.runs = previous.Index, []entryRun{{last: previous.Index, term: previous.Term}}
+		r.runs = []entryRun{{last: previous.Index, term: previous.Term}}
 	}
 	for _, e := range entries {
-		top := &r.runs[len(r.runs)-1]
-		if top.term != e.GetTerm() || top.end-top.from >= r.runBytes {
-			r.runs = append(r.runs, entryRun{term: e.GetTerm(), from: top.end, end: top.end})
-			top = &r.runs[len(r.runs)-1]
+		if !r.continuesRun(e.GetTerm()) {
+			r.runs = append(r.runs, r.runs[len(r.runs)-1])
 		}
-		top.last = e.GetIndex()
+		top := &r.runs[len(r.runs)-1]
+		top.last, top.term = e.GetIndex(), e.GetTerm()
 		top.end += uint64(len(e.GetData())) + entryOverheadBytes
 	}
 }
+
+// continuesRun reports whether the newest run has room for another entry of that term.
+func (r *retainedLog) continuesRun(term uint64) bool {
+	if len(r.runs) < 2 {
+		return false
+	}
+	before, top := r.runs[len(r.runs)-2], r.runs[len(r.runs)-1]
+	return top.term == term && r.max.fit(backlogRuns*(top.last-before.last), backlogRuns*(top.end-before.end))
+}
+
+// describes reports whether the entries after index are all described, up to the cache's offset.
+func (r *retainedLog) describes(index uint64) bool { return len(r.runs) > 0 && index >= r.runs[0].last }
 
 // find returns the position of the first run that reaches index, or len(r.runs).
 func (r *retainedLog) find(index uint64) int {
 	return sort.Search(len(r.runs), func(i int) bool { return r.runs[i].last >= index })
 }
 
-// bytesAfter returns the size of the retained entries after index, less at most one run.
+// bytesAfter returns the size of the described entries after index, less at most one run.
 func (r *retainedLog) bytesAfter(index uint64) uint64 {
 	i := r.find(index)
 	if i == len(r.runs) {
@@ -56,12 +72,16 @@ func (r *retainedLog) bytesAfter(index uint64) uint64 {
 	return r.runs[len(r.runs)-1].end - r.runs[i].end
 }
 
-// releaseTo forgets the entries up to index.
-func (r *retainedLog) releaseTo(index uint64) {
-	if r.find(index+1) == len(r.runs) {
-		r.runs = nil
-		return
+// forgetOldRuns drops the runs that are not offered, and that no backlog could reach.
+func (c *logCache) forgetOldRuns() {
+	r := &c.retained
+	for len(r.runs) > 1 && r.runs[1].last <= c.base() && !c.backlogFits(r.runs[1].last, 1) {
+		r.runs = slices.Delete(r.runs, 0, 1)
 	}
-	r.base = max(r.base, index)
-	r.runs = slices.Delete(r.runs, 0, r.find(r.base))
+}
+
+// backlogFits reports whether the entries after index, which must be described, stay within the
+// bounds on a backlog even if they grow by a factor.
+func (c *logCache) backlogFits(index, factor uint64) bool {
+	return c.retained.max.fit(factor*(c.lastCached()-index), factor*(c.retained.bytesAfter(index)+c.bytes))
 }

@@ -27,8 +27,6 @@ const (
 	// its link carries the writes, the backlog stays below one. Beyond that a new snapshot is
 	// cheaper than the entries.
 	backlogSnapshots = 2
-	// The size of a backlog is known to within 1/backlogRuns of that bound.
-	backlogRuns = 32
 )
 
 // tailBounds limits the number and the total size of the log entries that are kept in memory. The
@@ -40,6 +38,10 @@ type tailBounds struct{ entries, bytes uint64 }
 type backlogBounds struct {
 	pinned tailBounds
 	bytes  uint64
+}
+
+func (b backlogBounds) fit(entries, bytes uint64) bool {
+	return bytes <= b.bytes || (entries <= b.pinned.entries && bytes <= b.pinned.bytes)
 }
 
 // tail returns the bounds on the applied log entries that stay in memory, given the size of data
@@ -95,21 +97,18 @@ func (n *Node) trimLog() {
 		n.compactLog(keepNothing)
 		return
 	}
+	c.retained.max = backlogBounds{pinned, backlogSnapshots * uint64(n.machine.SnapshotBytes())}
 	n.updateLaggards()
-	if len(n.snapshots.laggards) > 0 {
-		c.backlogMax = backlogBounds{pinned, backlogSnapshots * uint64(n.machine.SnapshotBytes())}
-		c.retained.runBytes = c.backlogMax.bytes / backlogRuns
-	}
 	applied, before := n.trimmableIndex(), c.base()
 	unneeded, onDisk := n.laggardTrimLimits()
 	unneeded = min(unneeded, applied)
 	if n.snapshots.saving != nil {
 		unneeded = min(unneeded, n.snapshots.saving.mark.Index)
 	}
-	c.retaining = onDisk != keepNothing
 	n.log.trim(unneeded, usual.entries, usual.bytes)
 	n.log.trim(applied, pinned.entries, pinned.bytes)
-	c.retained.releaseTo(onDisk)
+	c.retained.base = max(before, onDisk)
+	c.forgetOldRuns()
 	n.noteReleased(before, ResendBacklog)
 	n.readForLaggards()
 	n.compactLog(onDisk)
@@ -122,11 +121,14 @@ func (n *Node) compactLog(needed uint64) {
 	s, index := &n.snapshots, n.log.snapshot.Index
 	isNew := index != s.compactedFor
 	s.compactedFor = index
-	if needed < index && !n.diskTight {
-		if !isNew {
-			return
-		}
+	switch {
+	case needed >= index:
+	case n.diskTight:
+		s.compactedForSpace = index
+	case isNew:
 		index = needed
+	default:
+		return
 	}
 	if index > s.compacted {
 		s.compacted, n.effects.Compact = index, index

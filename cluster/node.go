@@ -376,7 +376,7 @@ func (n *Node) onRole(soft *raft.SoftState) {
 func (n *Node) onLostLeadership() {
 	n.refuseQueued(n.notLeaderReason())
 	n.snapshots.laggards, n.snapshots.installers = nil, nil
-	n.log.retained, n.log.readAhead = retainedLog{}, nil
+	n.log.retained.base, n.log.readAhead = 0, nil
 	n.replacements = replacements{}
 	n.health.commits, n.health.timedIndex = delayWindow{}, 0
 }
@@ -421,6 +421,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 		take = len(m.GetEntries()) == 0 || n.canAcceptEntries()
 	case raftpb.MsgAppResp:
 		take = n.checkAcknowledgement(m) && !n.isRejectionOfMatch(m)
+		n.inheritLaggard(m)
 	case raftpb.MsgHeartbeatResp:
 		n.gotHeartbeatResp = true
 		n.noteInstaller(m)

@@ -78,6 +78,7 @@ func (n *Node) confirmReady() {
 	}
 	if n.clock.ticks-r.startedAt <= uint64(readyTimeoutElections*n.config.ElectionTicks) {
 		r.confirmed, r.confirmedAt = true, r.startedAt
+		n.snapshots.catchingUp = false
 	}
 	r.started, r.hasIndex = false, false
 }

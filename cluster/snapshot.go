@@ -24,8 +24,10 @@ type snapshotState struct {
 	// new snapshot, or 0.
 	replaceAt uint64
 	// compacted is the last Effects.Compact, and compactedFor the newest snapshot's index when
-	// compactLog last ran.
-	compacted, compactedFor uint64
+	// compactLog last ran. compactedForSpace is the last one that overrode a laggard's need.
+	compacted, compactedFor, compactedForSpace uint64
+	// catchingUp is set from the install of a received snapshot until this node is ready.
+	catchingUp bool
 
 	laggards []laggard
 	// installers are the followers whose last heartbeat response said that they are installing a

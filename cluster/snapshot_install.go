@@ -41,6 +41,7 @@ func (n *Node) installSnapshot(p *pendingAppend) {
 	n.log.resetTo(mark, conf)
 	n.applies.term, n.applies.ackedIndex = mark.Term, mark.Index
 	n.snapshots.since = snapshotTrigger{}
+	n.snapshots.catchingUp = true
 	n.leaderLease.invalidate()
 	// Pending proposals may be among the entries that the snapshot covers.
 	n.settleAllUnknown(ReasonSnapshotSkipped)

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 )
 
@@ -36,6 +37,7 @@ const (
 	ResendSilence                           // it did not respond for too long
 	ResendDiskSpace                         // the leader's disk had no room for the entries
 	ResendUnreadable                        // the leader could not read the entries from its disk
+	ResendNewLeader                         // the leader had compacted the entries before it knew of the follower
 )
 
 // findLaggard returns the laggard that is peer, or nil.
@@ -53,6 +55,31 @@ func (n *Node) findLaggard(peer uint64) *laggard {
 func (n *Node) noteLaggard(peer uint64) {
 	if n.findLaggard(peer) == nil {
 		n.snapshots.laggards = append(n.snapshots.laggards, laggard{peer: peer, activeAt: n.clock.ticks})
+	}
+}
+
+// flagCatchingUp is set in the field Vote of a follower's rejection of an append, which raft does
+// not read there. It says that the follower has not yet caught up from a snapshot.
+const flagCatchingUp = 1
+
+// reportCatchingUp sets flagCatchingUp in an append response, if it applies.
+func (n *Node) reportCatchingUp(m *raftpb.Message) {
+	if m.GetReject() && n.snapshots.catchingUp {
+		m.Vote = new(uint64(flagCatchingUp))
+	}
+}
+
+// inheritLaggard lets a follower that has got its snapshot from an earlier leader continue from
+// this one's disk. It must run before raft gets the follower's rejection m, and decides on a
+// snapshot. If the entries were compacted meanwhile, their read fails, and raft sends one then.
+func (n *Node) inheritLaggard(m *raftpb.Message) {
+	c, has := n.log, m.GetRejectHint()
+	if m.GetVote()&flagCatchingUp == 0 || m.GetTerm() != n.term || n.role.State != Leader || !n.readsLog() {
+		return
+	}
+	if has < c.base() && c.retained.describes(has) && c.backlogFits(has, 1) {
+		c.retained.base = has
+		n.noteLaggard(m.GetFrom())
 	}
 }
 
@@ -153,9 +180,12 @@ func (n *Node) noteReleased(before uint64, cause ResendCause) {
 // index. It gives up all, since it does not know how far the damage reaches.
 func (n *Node) releaseUnreadable(index uint64) {
 	before, cause := n.log.base(), ResendUnreadable
-	if n.diskTight || index <= n.snapshots.compacted {
+	switch s := &n.snapshots; {
+	case n.diskTight || index <= s.compactedForSpace:
 		cause = ResendDiskSpace
+	case index <= s.compacted:
+		cause = ResendNewLeader
 	}
-	n.log.retained.releaseTo(keepNothing)
+	n.log.retained = retainedLog{}
 	n.noteReleased(before, cause)
 }

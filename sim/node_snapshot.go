@@ -129,7 +129,7 @@ type snapshotTransfer struct {
 	toIncarnation uint64 // of the receiver
 	reader        *storage.SnapshotReader
 	writer        *storage.SnapshotWriter
-	stalledSince  int64  // since when either disk hangs; 0 if none does
+	stalledSince  int64  // since when waitForDisks postpones it, or 0
 	chunkBytes    int    // of the latest chunk
 	chunks        uint64 // copied so far
 	replaced      bool   // a later leader's transfer has displaced this one
@@ -208,13 +208,13 @@ func (j *snapshotTransfer) duplicate(w *World) {
 	}
 }
 
-// waitForDisks reports whether either side's disk hangs, and postpones the transfer if so. After a
-// timeout both sides abort the transfer, because other transfers may be waiting. The side whose
-// disk hangs aborts only when the hang ends.
+// waitForDisks reports whether either side's disk hangs or the receiver is paused, and postpones
+// the transfer if so. After a timeout both sides abort the transfer, because other transfers may be
+// waiting. The side whose disk hangs aborts only when the hang ends.
 func (j *snapshotTransfer) waitForDisks(w *World) bool {
 	from, to := w.process(j.from), w.process(j.to)
 	switch {
-	case from.disk.hangs == 0 && to.disk.hangs == 0:
+	case from.disk.hangs == 0 && to.disk.hangs == 0 && (to.paused == 0 || !to.up):
 		j.stalledSince = 0
 		return false
 	case j.stalledSince == 0:
@@ -264,8 +264,7 @@ var errTransferBroken = errors.New("the stream broke")
 // was notified.
 func (j *snapshotTransfer) copyChunk(w *World) (done bool, err error) {
 	from, to := w.process(j.from), w.process(j.to)
-	if w.network.cut[j.from][j.to] > 0 || !to.up || to.paused > 0 ||
-		j.writer != nil && to.incarnation != j.toIncarnation {
+	if w.network.cut[j.from][j.to] > 0 || !to.up || (j.writer != nil && to.incarnation != j.toIncarnation) {
 		return false, errTransferBroken
 	}
 	if j.reader == nil {
