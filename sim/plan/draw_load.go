@@ -34,7 +34,7 @@ func (d *generator) drawLoadPlan() bool {
 		Clients: Clients{Count: 1, Pipeline: 8, Attempt: 5 * second, Deadline: 5 * second},
 		Load:    Load{At: loadStart, Burst: 1, AtFollower: s.Below(3) == 0},
 	}
-	pick(s, s.narrowLaggard, s.narrowLaggard, s.narrowLaggard, s.slowQuorum, s.slowQuorum)()
+	pick(s, s.narrowLaggard, s.narrowLaggard, s.narrowLaggard, s.slowQuorum)()
 	return true
 }
 
@@ -55,7 +55,7 @@ func (d *generator) setLoad(capacity, percent int) (rate int) {
 func (d *generator) narrowLaggard() {
 	p, n, l := d.p, &d.p.Node, &d.p.Load
 	p.Clients.Padding = pick(d, 20, 2000, 2000, 4000)
-	percent := pick(d, 45, 45, 60, 80, 80, 80, pick(d, 110, 200))
+	percent := pick(d, 45, 45, 60, 80, 80, 80, 300, pick(d, 110, 300))
 	rate := d.setLoad(12, percent)
 	store := rate * int(transferTime/second)
 	p.Bulk = Bulk{Keys: 20, ValueBytes: (store - n.HistoryBytes - 2*p.Clients.Padding) / 20}
@@ -76,7 +76,7 @@ func (d *generator) narrowLaggard() {
 	// The log holds the backlog, which may reach the bound in memory or two snapshots, and what was
 	// written since the older of two snapshots. The rest allows for history and for spare segments.
 	l.LogBytes = 8*int(n.Knobs.TailBytes) + 6*store + 8*n.SegmentBytes
-	p.Safety = l.At + 7*transferTime
+	p.Safety = l.At + 5*transferTime
 	if percent < 100 {
 		// The link's spare share must carry the snapshot, and make up for the time that it is idle.
 		l.Laggard, l.CatchUp = node, (transferTime+blocked)*catchUpPercent/Duration(100-percent)
