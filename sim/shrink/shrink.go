@@ -69,8 +69,10 @@ func Shrink(ctx context.Context, p *plan.Plan, stream Lives, o Options) (Result,
 		return Result{Plan: p, Report: first, First: first}, ErrPasses
 	}
 	s.signature, s.report = first.FailureSignature(), first
-	s.lowerThresholds()
-	for s.round(0) || s.o.Seeds > 0 && s.round(s.o.Seeds) {
+	if !s.needsLoad() {
+		s.lowerThresholds()
+		for s.round(0) || s.o.Seeds > 0 && s.round(s.o.Seeds) {
+		}
 	}
 	return Result{Plan: s.best, Report: s.report, First: first, Tries: s.tries, Minimal: !s.isExhausted()}, s.err
 }
@@ -90,6 +92,23 @@ type shrinker struct {
 	tries  int
 	tried  map[uint64]bool // hashes of the plans that do not fail in the same way
 	err    error
+}
+
+// needsLoad removes the plan's load, or reports that the failure needs it. Such a plan only loses
+// faults: the goals of its load follow from its sizes and times, and correct nodes might miss them
+// with others.
+func (s *shrinker) needsLoad() bool {
+	if s.best.Load == (plan.Load{}) {
+		return false
+	}
+	s.step = "the load"
+	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) { p.Load = plan.Load{} }))
+	if s.best.Load == (plan.Load{}) {
+		return false
+	}
+	s.step = "faults"
+	s.removeFaults()
+	return true
 }
 
 // runBest runs the smallest plan so far, and records the victims of its faults.

@@ -375,3 +375,26 @@ func TestReleasesAndStraysFollowTheirNodes(t *testing.T) {
 	require.Equal(t, []int{2}, p.Releases.Nodes)
 	require.Equal(t, []plan.Stray{{Node: 2}}, p.Peers.Strays)
 }
+
+// With other sizes or times, the goals of a load could fail for another reason than the bug.
+func TestAPlanThatNeedsItsLoadOnlyLosesFaults(t *testing.T) {
+	p, err := plan.Decode([]byte("load: {at: 3s, every: 50ms, burst: 1, capacity: 10}\n" +
+		"faults: [{at: 2s, for: 9s, do: crash, node: 3}, {at: 3s, for: 9s, do: narrow, node: 2, rate: 9000}]"))
+	require.NoError(t, err)
+	for _, needsLoad := range []bool{true, false} {
+		r, err := Shrink(t.Context(), p, fake(1, func(p *plan.Plan) *fleet.Failure {
+			isNarrow := slices.ContainsFunc(p.Faults, func(f plan.Fault) bool { return f.Do == plan.Narrow })
+			if !isNarrow || (needsLoad && p.Load.Every == 0) {
+				return nil
+			}
+			return &fleet.Failure{Kind: "overload"}
+		}), Options{})
+		require.NoError(t, err)
+		if needsLoad {
+			require.Equal(t, modifiedCopy(p, func(p *plan.Plan) { p.Faults = p.Faults[1:] }), r.Plan)
+		} else {
+			require.Zero(t, r.Plan.Load)
+			require.Empty(t, r.Plan.Operations)
+		}
+	}
+}
