@@ -316,7 +316,7 @@ func TestAWriteExpiresOnTimeAfterALaterChange(t *testing.T) {
 	queued := s.write(1)
 	s.advanceTicks(50)
 	s.step(1, Event{Kind: EventChangeMember, ID: 100, Change: &MemberChange{AddLearner, testMembers(4)[0]}})
-	s.nodes[1].node.config.AppendsInflightMax++ // the write enters the log now
+	s.nodes[1].node.proposals.inflight = nil // so that the write enters the log now
 
 	s.advanceTicks(50)
 	require.NotContains(t, s.replies, uint64(100))

@@ -139,7 +139,7 @@ func (n *Node) assertProposed(proposed bool) {
 		return
 	}
 	blocked := n.transfer.active || n.applies.term != n.term || max(p.confChangeTerm, p.largeDelete.term) == n.term
-	full := n.appends.withEntries >= most || len(p.inflight) == most
+	full := n.appends.withEntries >= most || len(p.inflight) == most || (p.batchLimit.congested && len(p.inflight) >= 2)
 	small := len(p.inflight) == most-1 && len(p.queue)*len(p.inflight) < p.open
 	deferred := p.deferLarge && n.effects.More && n.isLarge(&p.queue[0])
 	invariant.Assert(blocked || full || small || deferred,

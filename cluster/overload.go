@@ -70,8 +70,9 @@ func (n *Node) prioritizeKeepAlives() {
 // longer than their round trip. Time in which a disk is busy does not count: a slow sync takes as
 // long for a small batch, which would only lower the throughput.
 type batchLimit struct {
-	bytes     int // 0: no limit
-	linkTicks int // for which the oldest batch in flight has waited while no disk was busy
+	bytes     int  // 0: no limit
+	linkTicks int  // for which the oldest batch in flight has waited, as the oldest, for links
+	congested bool // batches queue up on the links, so two in flight are enough
 }
 
 func (l *batchLimit) isReached(bytes int) bool { return l.bytes > 0 && bytes >= l.bytes }
@@ -89,10 +90,20 @@ func (l *batchLimit) onApplied(bytes int, c *Config) {
 	l.linkTicks = 0
 }
 
-// timeLinks runs at each tick, and counts it if the oldest batch in flight waits only for links.
+// timeLinks runs at each tick, and counts it if the batches in flight wait only for links.
 func (n *Node) timeLinks() {
-	hasBusyDisk := func(v voterProgress) bool { return n.respondsLately(&v) && v.flags&flagDiskIdle == 0 }
-	if len(n.proposals.inflight) > 0 && n.appendTicks() <= 1 && !slices.ContainsFunc(n.stall.voters, hasBusyDisk) {
-		n.proposals.batchLimit.linkTicks++
+	p, election := &n.proposals, n.config.ElectionTicks
+	hasBusyDisk := func(v voterProgress) bool {
+		responds := v.respondedAt > 0 && n.clock.ticks-v.respondedAt < responseElections*uint64(election)
+		return responds && v.flags&flagDiskIdle == 0
+	}
+	if len(p.inflight) == 0 {
+		p.batchLimit.congested = false
+	} else if n.appendTicks() <= 1 && !slices.ContainsFunc(n.stall.voters, hasBusyDisk) {
+		p.batchLimit.linkTicks++
+		p.batchLimit.congested = p.batchLimit.congested || p.inflight[0].linkTicks > election
+		for i := range p.inflight {
+			p.inflight[i].linkTicks++
+		}
 	}
 }

@@ -155,14 +155,16 @@ func (s *loadScenario) result(from, to int) (r loadResult) {
 }
 
 func TestOverloadIsRefusedAndEndsWithTheLoad(t *testing.T) {
-	for name, c := range map[string]struct{ linkValues, syncTicks, capacity, offered int }{
-		"link":                 {10, 0, 10, 20},
-		"link at ten times":    {10, 0, 10, 100},
-		"link of less a batch": {4, 0, 4, 8},
-		"disk":                 {0, 16, 12, 25},
+	for name, c := range map[string]struct{ linkValues, syncTicks, capacity, offered, batches int }{
+		"link":                             {10, 0, 10, 20, 2},
+		"link with many batches in flight": {10, 0, 10, 20, 64},
+		"link at ten times":                {10, 0, 10, 100, 2},
+		"link of less than a batch":        {4, 0, 4, 8, 2},
+		"disk":                             {0, 16, 12, 25, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newLoadScenario(t, c.linkValues, c.syncTicks)
+			s.nodes[1].node.config.AppendsInflightMax = c.batches
 			s.offer(c.offered, 45)
 			s.offer(c.capacity*3/4, 6)
 			s.sendPuts(5*c.capacity, loadValueBytes, 20)

@@ -44,8 +44,8 @@ type proposedBatch struct {
 
 // inflightBatch is a raft proposal, of one or more entries, that is not applied yet.
 type inflightBatch struct {
-	last  uint64 // sequence number of its last command
-	bytes int
+	last             uint64 // sequence number of its last command
+	bytes, linkTicks int    // its size, and how long it has waited for links
 }
 
 // proposalQueue holds write requests from their arrival to their reply.
@@ -252,10 +252,10 @@ func (n *Node) batchHasRoom(bytes, work int) bool {
 }
 
 // canPropose reports whether the leader may propose another batch: fewer than
-// Config.AppendsInflightMax are in flight, and no large range delete waits to be applied.
+// Config.AppendsInflightMax are in flight (two on congested links), and no large delete is pending.
 func (n *Node) canPropose() bool {
 	p := &n.proposals
-	if n.largeDeletePending() {
+	if n.largeDeletePending() || (p.batchLimit.congested && len(p.inflight) >= 2) {
 		return false
 	}
 	return len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries < n.config.AppendsInflightMax

@@ -217,18 +217,13 @@ func (n *Node) trackProgress() {
 // quorumReports reports whether the other voters that have lately responded with a flag form a
 // quorum.
 func (n *Node) quorumReports(flag uint64) bool {
-	count := 0
+	count, ageMax := 0, responseElections*uint64(n.config.ElectionTicks)
 	for _, v := range n.stall.voters {
-		if v.flags&flag != 0 && n.respondsLately(&v) {
+		if v.flags&flag != 0 && n.clock.ticks-v.respondedAt < ageMax {
 			count++
 		}
 	}
 	return 2*count > len(n.stall.voters)
-}
-
-// respondsLately reports whether the flags of a voter's last heartbeat response still count.
-func (n *Node) respondsLately(v *voterProgress) bool {
-	return v.respondedAt > 0 && n.clock.ticks-v.respondedAt < responseElections*uint64(n.config.ElectionTicks)
 }
 
 func (n *Node) initialPatienceTicks() uint64 {

@@ -87,7 +87,7 @@ func (c *protocolChecker) checkLogTime(p *process, term, millis uint64, commands
 	for i := range commands {
 		at := slices.IndexFunc(b.keepAlives, func(k waitingKeepAlive) bool { return k.lease == commands[i].Lease })
 		if commands[i].Kind == kv.KeepAlive && at >= 0 {
-			b.logTime = max(b.logTime, b.keepAlives[at].arrived-1_000_000) // entries count entire milliseconds
+			b.logTime = max(b.logTime, b.keepAlives[at].arrived-1_000_000) // less the rounding
 			b.keepAlives = slices.Delete(b.keepAlives, at, at+1)
 		}
 	}
@@ -96,8 +96,8 @@ func (c *protocolChecker) checkLogTime(p *process, term, millis uint64, commands
 		until = b.keepAlives[0].arrived
 	}
 	if ahead := b.logTime - until; ahead > 0 {
-		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed since its election "+
-			"or between keep-alives",
+		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed "+
+			"since its election or between keep-alives",
 			p.number, float64(ahead)/1e9)
 	}
 }

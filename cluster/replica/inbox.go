@@ -123,7 +123,7 @@ func (i *Inbox) GiveUp(owner any) {
 }
 
 // Cancel says that no caller waits any more for the write whose Request.Owner is owner. The write
-// may still take effect, and still gets a Response. A later request with that owner is not affected.
+// may still take effect, and still gets a Response. The owner's next request is not affected.
 func (i *Inbox) Cancel(owner any) {
 	if i.batch.canceledWrites == nil {
 		i.batch.canceledWrites = map[any]bool{}

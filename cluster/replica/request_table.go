@@ -105,9 +105,8 @@ func (t *requestTable) expired(now int64) []uint64 {
 func (t *requestTable) cancelWrites(owners map[any]bool) {
 	for i := uint32(0); i < t.length && len(owners) > 0; i++ {
 		if e := t.at(i); e.Kind == Write && owners[e.Owner] {
-			deadline := e.began + overload.WaitNanos
-			e.Deadline = min(cmp.Or(e.Deadline, deadline), deadline)
-			t.earliest = min(cmp.Or(t.earliest, deadline), deadline)
+			e.Deadline = min(cmp.Or(e.Deadline, e.began+overload.WaitNanos), e.began+overload.WaitNanos)
+			t.earliest = min(cmp.Or(t.earliest, e.Deadline), e.Deadline)
 		}
 	}
 }

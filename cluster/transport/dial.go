@@ -102,7 +102,7 @@ func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
 		grpc.WithTransportCredentials(t.clientCredentials(node)),
 		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(rawCodec{}),
 			grpc.MaxCallRecvMsgSize(repliesBytesMax), grpc.MaxCallSendMsgSize(FrameBytesMax)),
-		grpc.WithContextDialer(func(ctx context.Context, to string) (net.Conn, error) { return dialSocket(ctx, to, k) }),
+		grpc.WithContextDialer(func(ctx context.Context, a string) (net.Conn, error) { return dialSocket(ctx, a, k) }),
 		grpc.WithDisableServiceConfig(),
 		grpc.WithIdleTimeout(0),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveInterval, Timeout: peerSilenceMax}),

@@ -85,7 +85,7 @@ func (s *monitorScenario) breakForwarding(pongs int, answered bool) {
 	l := s.peer.forward
 	q := l.queue.(*forwardQueue)
 	for id := range uint64(pongs + 1) {
-		q.push(&Call{ID: id, Kind: CallTransfer})
+		q.push(&Call{ID: id, Kind: CallTransfer}, 0)
 	}
 	q.take(nil)
 	for id := range uint64(pongs) {

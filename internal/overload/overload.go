@@ -22,8 +22,7 @@ const (
 type Detector struct {
 	window      window
 	badWindows  int   // in a row, in which at least a third of the bytes was abandoned
-	refuseUntil int64 // the end of the overload, unless another write is refused
-	overloaded  bool
+	refuseUntil int64 // the end of the overload, unless another write is refused; 0: none yet
 }
 
 // window lasts for windowNanos, and then until the queue has advanced.
@@ -44,7 +43,6 @@ func (d *Detector) Abandoned(bytes int) { d.window.abandonedBytes += bytes }
 // MustRefuse is called often. backlog says whether the queue holds writes that have waited
 // for WaitNanos, and the result is whether to refuse those now.
 func (d *Detector) MustRefuse(now int64, backlog bool) bool {
-	d.overloaded = d.overloaded && now < d.refuseUntil
 	if !backlog {
 		d.window, d.badWindows = window{began: now}, 0
 		return false
@@ -56,8 +54,9 @@ func (d *Detector) MustRefuse(now int64, backlog bool) bool {
 			d.badWindows = 0
 		}
 	}
-	if d.overloaded || d.badWindows >= windowsMin {
-		d.overloaded, d.refuseUntil = true, now+calmNanos
+	if d.badWindows < windowsMin && (d.refuseUntil == 0 || now >= d.refuseUntil) {
+		return false
 	}
-	return d.overloaded
+	d.refuseUntil = now + calmNanos
+	return true
 }

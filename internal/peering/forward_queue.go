@@ -35,6 +35,7 @@ type EncodedCall struct {
 	frames     []byte // the trace frame, if there is one, and the call's frame
 	traceBytes int
 	keepAlive  bool
+	pushedAt   int64
 }
 
 // EncodeCall encodes c without retaining it. It is separate from ForwardQueue.Push, so that a
@@ -49,12 +50,6 @@ func EncodeCall(c *Call) EncodedCall {
 	return EncodedCall{id: c.ID, frames: appendCall(trace, c), traceBytes: len(trace), keepAlive: keepAlive}
 }
 
-// queuedCall is a call that has not been sent.
-type queuedCall struct {
-	EncodedCall
-	pushedAt int64
-}
-
 // ForwardQueue queues the requests that a node forwards to one peer, and tracks those that await a
 // reply. Each call that Push accepts is withdrawn, or gets exactly one reply from Settle,
 // RefuseLate or Disconnect.
@@ -63,9 +58,9 @@ type ForwardQueue struct {
 
 	open     bool // the link is connected; otherwise calls are refused immediately
 	features Features
-	queued   []queuedCall   // first the keep-alives, and then the other calls, each in their order
+	queued   []EncodedCall  // first the keep-alives, and then the other calls, each in their order
 	bytes    int            // of queued
-	inFlight map[uint64]int // by id, the size of each sent and unanswered call, or 0 if its caller has gone
+	inFlight map[uint64]int // sizes of the sent and unanswered calls by id; 0 once withdrawn
 	owed     int            // the calls without a result; only for assertions
 	overload overload.Detector
 }
@@ -95,7 +90,8 @@ func (q *ForwardQueue) Push(c EncodedCall, now int64) cluster.Reason {
 		return cluster.ReasonOverloaded
 	}
 	at := sort.Search(len(q.queued), func(i int) bool { return c.keepAlive && !q.queued[i].keepAlive })
-	q.queued = slices.Insert(q.queued, at, queuedCall{c, now})
+	c.pushedAt = now
+	q.queued = slices.Insert(q.queued, at, c)
 	q.bytes += len(c.frames)
 	q.trackCalls(1)
 	return cluster.ReasonNone
@@ -123,7 +119,7 @@ func (q *ForwardQueue) RefuseLate(now int64) (replies []cluster.Reply) {
 // Withdraw drops a call that has not been sent. If it returns true, the call certainly has no
 // effect and gets no reply. A call that was sent still gets its reply.
 func (q *ForwardQueue) Withdraw(id uint64) (unsent bool) {
-	i := slices.IndexFunc(q.queued, func(c queuedCall) bool { return c.id == id })
+	i := slices.IndexFunc(q.queued, func(c EncodedCall) bool { return c.id == id })
 	if i < 0 {
 		if bytes, sent := q.inFlight[id]; sent {
 			q.overload.Abandoned(bytes)

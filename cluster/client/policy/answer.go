@@ -166,7 +166,7 @@ func (c *Client) retry(now int64, random uint64, op *Operation, a *Answer) Decis
 	}
 	op.tried = 0
 	at := now + c.backoff(random, op, a)
-	needs := int64(0) // a write that an overloaded cluster admits too late would only add to its load
+	needs := int64(0) // a write that is admitted too late only adds to an overload
 	if a.Reason == ReasonOverloaded && op.attempt > 1 && op.mayWrite() && !op.Urgent {
 		needs = min(4*(now-op.sentAt), c.config.AttemptTime)
 	}
