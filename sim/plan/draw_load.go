@@ -69,7 +69,7 @@ func (d *generator) narrowLaggard() {
 		at, pause := l.At+blocked+d.duration(0, transferTime/3), d.duration(second, 2*second)
 		p.Faults = append(p.Faults, Fault{At: at, For: pause, Do: Busy, Node: Number(node)})
 		blocked += pause
-		n.Knobs.TailBytes = pick(d, n.Knobs.TailBytes, 65536, 65536) // the backlog may fit in memory
+		n.Knobs.TailBytes = pick(d, n.Knobs.TailBytes, 65536, 65536) // the backlog may fit
 	} else if d.Below(2) == 0 {
 		p.Cost.MemoryBytes = 4*store + 64<<10
 	}
@@ -95,10 +95,14 @@ func (d *generator) addLaggard() (node int, blocked Duration) {
 		d.addOperatorAction(loadStart, AddMember, 4)
 		return 4, second / 2
 	case 1:
-		p.Replacement = AutomaticReplacement
+		p.Replacement, node = AutomaticReplacement, pick(d, 3, 3, 4)
+		if node == 4 { // a learner
+			p.Spares = 1
+			d.addOperatorAction(loadStart/2, AddMember, 4)
+		}
 		d.addOperatorAction(loadStart-second, Transfer, 1)
-		p.Faults = append(p.Faults, Fault{At: loadStart - second/4, For: second / 4, Do: Wipe, Node: Number(3)})
-		return 3, (silenceElections + 2) * d.electionTimeout()
+		p.Faults = append(p.Faults, Fault{At: loadStart - second/4, For: second / 4, Do: Wipe, Node: Number(node)})
+		return node, (silenceElections + 2) * d.electionTimeout()
 	case 2, 3, 4:
 		d.overwriteLeaderEntries()
 	}
