@@ -9,8 +9,7 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// loadClient sends the puts of plan.Load, which are part of the history. Its checks are in
-// check_load.go.
+// loadClient sends the puts of plan.Load, which are part of the history; see check_load.go.
 type loadClient struct {
 	*client
 	holder *lockClient  // renews the lease; its field pinned is the node that gets all requests

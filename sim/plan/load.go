@@ -29,13 +29,11 @@ type Load struct {
 // observes that for 4 s, and what is in flight must drain.
 const OverloadSettleTime = 20 * second
 
-const loadBurstMax = 1000
-
 func (l *Load) validate(p *Plan) error {
 	switch {
 	case *l == Load{}:
-	case l.Every < milli || l.Burst < 1 || l.Burst > loadBurstMax:
-		return fmt.Errorf("load: a burst of %d every %v; 1 to %d, and at least 1ms", l.Burst, l.Every, loadBurstMax)
+	case l.Every < milli || l.Burst < 1 || l.Burst > ClientsMax:
+		return fmt.Errorf("load: a burst of %d every %v; 1 to %d, and at least 1ms", l.Burst, l.Every, ClientsMax)
 	case min(l.At, l.Lease, l.CatchUp) < 0 || min(l.Capacity, l.LogBytes) < 0:
 		return fmt.Errorf("load: %+v; no field is below 0", *l)
 	case l.Laggard != 0 && (!p.isNode(l.Laggard) || l.CatchUp == 0):

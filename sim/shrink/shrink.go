@@ -98,11 +98,10 @@ type shrinker struct {
 // faults: the goals of its load follow from its sizes and times, and correct nodes might miss them
 // with others.
 func (s *shrinker) needsLoad() bool {
-	if s.best.Load == (plan.Load{}) {
-		return false
+	if s.best.Load != (plan.Load{}) {
+		s.step = "the load"
+		s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) { p.Load = plan.Load{} }))
 	}
-	s.step = "the load"
-	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) { p.Load = plan.Load{} }))
 	if s.best.Load == (plan.Load{}) {
 		return false
 	}
