@@ -37,7 +37,7 @@ const (
 	ResendSilence                           // it did not respond for too long
 	ResendDiskSpace                         // the leader's disk had no room for the entries
 	ResendUnreadable                        // the leader could not read the entries from its disk
-	ResendNewLeader                         // the leader had compacted the entries before it knew of the follower
+	ResendNewLeader                         // the leader had compacted the entries before it led
 )
 
 // findLaggard returns the laggard that is peer, or nil.

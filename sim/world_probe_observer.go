@@ -44,6 +44,7 @@ func (s *probeObserver) observeStart(p *process, r *cluster.Recovered) {
 // carried out.
 func (s *probeObserver) observeStep(p *process, events []cluster.Event, e *cluster.Effects) {
 	for i := range events {
+		s.observeCatchingUp(p, events[i].Message)
 		if !isRead(&events[i]) {
 			continue
 		}
@@ -88,6 +89,18 @@ func (s *probeObserver) observeRole(p *process, r *cluster.Role) {
 	}
 	if before.State == cluster.Leader && r.State != cluster.Leader && len(p.requests) > 0 {
 		s.w.probe(probeLeaderLostRequests)
+	}
+}
+
+// observeCatchingUp records if a leader has extended its log on disk for a follower whose
+// rejection m says that it catches up from a snapshot. m may be nil.
+func (s *probeObserver) observeCatchingUp(p *process, m *raftpb.Message) {
+	if m.GetType() != raftpb.MsgAppResp || m.GetVote() == 0 {
+		return
+	}
+	status, next := p.node.Status(), m.GetRejectHint()+1
+	if status.FirstIndex == next && next+uint64(p.node.Queues().Tail) <= status.LastIndex {
+		s.w.probe(probeLaggardInherited)
 	}
 }
 

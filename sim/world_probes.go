@@ -105,6 +105,8 @@ var (
 		"a leader read entries from its disk, for a follower that catches up after a snapshot")
 	probeLogReadFailed = newRareProbe("log unreadable for a follower",
 		"a leader could not read the entries that a follower needs after a snapshot")
+	probeLaggardInherited = newRareProbe("catching up continued by a new leader",
+		"a leader sent entries from its disk to a follower that had got its snapshot from another")
 	probeSnapshotUseless = newProbe("snapshot received and not needed",
 		"raft ignored a received snapshot")
 	probeSnapshotBroken = newProbe("snapshot broken off",

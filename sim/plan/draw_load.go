@@ -59,7 +59,7 @@ func (d *generator) narrowLaggard() {
 	rate := d.setLoad(12, percent)
 	store := rate * int(transferTime/second)
 	p.Bulk = Bulk{Keys: 20, ValueBytes: (store - n.HistoryBytes - 2*p.Clients.Padding) / 20}
-	n.SnapshotBytes, n.SegmentBytes = store, max(segmentBytesMin, store/pick(d, 4, 16))
+	n.SnapshotBytes, n.SegmentBytes = store/pick(d, 1, 1, 4), max(segmentBytesMin, store/pick(d, 4, 16))
 	n.Knobs.SnapshotChunkBytes, n.Knobs.TailBytes, n.TailEntries = 4096, 4096, 16
 	if p.Clients.Padding < putOverheadBytes {
 		n.Knobs.SnapshotChunkBytes, n.TailEntries = 1024, 2
@@ -67,7 +67,7 @@ func (d *generator) narrowLaggard() {
 	node, blocked := d.addLaggard()
 	if percent < 100 && d.Below(3) > 0 {
 		at, pause := l.At+blocked+d.duration(0, transferTime/3), d.duration(second, 2*second)
-		p.Faults = append(p.Faults, Fault{At: at, For: pause, Do: Busy, Node: Number(node)})
+		p.Faults = append(p.Faults, Fault{At: at, For: pause, Do: pick(d, Busy, Pause), Node: Number(node)})
 		blocked += pause
 		n.Knobs.TailBytes = pick(d, n.Knobs.TailBytes, 65536, 65536) // the backlog may fit
 	} else if d.Below(2) == 0 {
