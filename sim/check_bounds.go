@@ -58,6 +58,7 @@ func (b *boundsChecker) checkStep(p *process, v *logView, e *cluster.Effects, s 
 	}
 	if e.Compact > 0 {
 		b.recordCompaction(p, s.Last, e.Compact)
+		p.checkBacklogKept(e.Compact)
 	}
 	for _, m := range e.Messages {
 		if m.GetType() == raftpb.MsgApp && len(m.GetEntries()) > 1 {

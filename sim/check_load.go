@@ -80,3 +80,16 @@ func (c *loadClient) checkOverload() {
 		w.probe(probeOverloadRefused)
 	}
 }
+
+// checkBacklogKept verifies that a compaction up to index spares the entries that a leader offers
+// from its disk. In other plans than those with a load, a lack of disk space may override that.
+func (p *process) checkBacklogKept(index uint64) {
+	if p.w.plan.Load.Every == 0 {
+		return
+	}
+	s := p.node.Status()
+	if onDisk := s.FirstIndex+uint64(p.node.Queues().Tail) <= s.LastIndex; onDisk && index >= s.FirstIndex {
+		p.w.fail("catch-up", "n%d compacts its log up to %d, though a follower needs entry %d",
+			p.number, index, s.FirstIndex)
+	}
+}
