@@ -86,9 +86,9 @@ type Config struct {
 	// history; see log_retention.go.
 	TailEntries uint64
 	TailBytes   uint64
-	// ReadsLog says that the driver performs Effects.LogRead. A follower that has got a snapshot
-	// then catches up from the leader's disk. Otherwise its entries must fit into the wider bounds
-	// of the tail, or it needs another snapshot.
+	// ReadsLog says that the driver performs Effects.LogRead; one of package replica must be a
+	// LogReader. A follower that has got a snapshot then catches up from the leader's disk.
+	// Otherwise its entries must fit into the wider bounds of the tail, or it needs another one.
 	ReadsLog bool
 	// MaintainSteps bounds the machine's background work in one Step (see kv.Machine.Maintain);
 	// default 256.

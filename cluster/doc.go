@@ -82,6 +82,7 @@
 //	disk_hang, lost_entries                disks that hang or lose synced data
 //	crosscheck, contradiction              directories that went back, and logs that have diverged
 //	memory_pressure, large_delete          backpressure
+//	overload                               more writes than the links or disks can carry
 //	message*, codec, reason                peer messages and the reasons for refusals
 //	invariants*                            assertions, which are off in production
 package cluster

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -216,13 +217,14 @@ func TestADeposedLeaderReleasesItsSegments(t *testing.T) {
 // A follower that merely lags gets a snapshot, as the settings of the tail promise.
 func TestANewLeaderInheritsALaggard(t *testing.T) {
 	for name, c := range map[string]struct {
-		restarts, compacted bool
-		snapshots           int
-		cause               ResendCause
+		restarts, compacted, forgets bool
+		snapshots                    int
+		cause                        ResendCause
 	}{
-		"from its disk":                 {snapshots: 1},
-		"unless it has compacted":       {compacted: true, snapshots: 2, cause: ResendNewLeader},
-		"unless the follower only lags": {restarts: true, snapshots: 2},
+		"from its disk":                   {snapshots: 1},
+		"unless it has compacted":         {compacted: true, snapshots: 2, cause: ResendNewLeader},
+		"unless it has no record of them": {forgets: true, snapshots: 2, cause: ResendNewLeader},
+		"unless the follower only lags":   {restarts: true, snapshots: 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newCatchUpScenario(t, 100_000, true)
@@ -231,13 +233,17 @@ func TestANewLeaderInheritsALaggard(t *testing.T) {
 			}
 			s.load(2 * pinnedEntries)
 			s.finishTransfer()
+			if c.forgets {
+				s.nodes[2].node.log.retained.runs = nil
+			}
 			if c.restarts {
 				s.start(3)
 			}
 			s.step(1, Event{Kind: EventTransfer, ID: 5000, Peer: 2})
 			s.advanceTicks(2)
 			s.leading = 2
-			require.Equal(t, c.cause, s.catchUp())
+			cause := s.leaderNode().Status().Peers[1].Resend
+			require.Equal(t, c.cause, cmp.Or(s.catchUp(), cause))
 			require.Equal(t, c.snapshots, s.snapshots)
 		})
 	}

@@ -119,18 +119,15 @@ func (n *Node) trimLog() {
 // no laggard needs any, because each compaction costs the driver a sync.
 func (n *Node) compactLog(needed uint64) {
 	s, index := &n.snapshots, n.log.snapshot.Index
-	isNew := index != s.compactedFor
-	s.compactedFor = index
-	switch {
-	case needed >= index:
-	case n.diskTight:
-		s.compactedForSpace = index
-	case isNew:
+	isNew := index != s.lastSeen
+	s.lastSeen = index
+	held := needed < index && !n.diskTight
+	if held {
 		index = needed
-	default:
-		return
+	} else if needed < index {
+		s.compactedForSpace = index
 	}
-	if index > s.compacted {
+	if index > s.compacted && (isNew || !held) {
 		s.compacted, n.effects.Compact = index, index
 	}
 }

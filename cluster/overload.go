@@ -14,26 +14,33 @@ import (
 // they can't starve other writes.
 const overtakingMax = 2048
 
+// slowQueueNanos is the wait from which a full queue is overloaded, and not filled by a burst.
+const slowQueueNanos = 2_000_000_000
+
 // refuseIfOverloaded runs at each tick. It spares enough writes to fill the next batch, because on
 // a slow disk those wait for longer than overload.WaitNanos under any load.
 func (n *Node) refuseIfOverloaded() {
 	isLate := func(q queuedProposal) bool {
 		return n.clock.now-q.arrived >= overload.WaitNanos && !hasReservedRoom(q.command)
 	}
-	surplus := n.surplusCommands()
-	if n.proposals.overload.MustRefuse(n.clock.now, slices.ContainsFunc(n.proposals.queue[:surplus], isLate)) {
-		n.dropQueued(ReasonOverloaded, func(q *queuedProposal) bool {
-			surplus--
-			return surplus >= 0 && isLate(*q)
-		})
+	p, surplus := &n.proposals, n.surplusCommands()
+	backlog := slices.ContainsFunc(p.queue[:surplus], isLate)
+	refuse := p.overload.Observe(n.clock.now, backlog)
+	if !refuse {
+		return
 	}
+	visited := 0
+	n.dropQueued(ReasonOverloaded, func(q *queuedProposal) bool {
+		visited++
+		return visited <= surplus && isLate(*q)
+	})
 }
 
 // noteFullQueue counts a write that a full and slow queue has refused as abandoned. No write may
 // expire in that queue, and cancellations don't reach the leader through a follower or a pipeline.
 func (n *Node) noteFullQueue(bytes int) {
 	p := &n.proposals
-	if p.queuedBytes >= n.config.PendingBytesMax && n.clock.now-p.queue[0].arrived >= 4*overload.WaitNanos {
+	if p.queuedBytes >= n.config.PendingBytesMax && n.clock.now-p.queue[0].arrived >= slowQueueNanos {
 		p.overload.Abandoned(bytes)
 	}
 }
@@ -70,18 +77,24 @@ func (n *Node) prioritizeKeepAlives() {
 // longer than their round trip. Time in which a disk is busy does not count: a slow sync takes as
 // long for a small batch, which would only lower the throughput.
 type batchLimit struct {
-	bytes     int  // 0: no limit
-	linkTicks int  // for which the oldest batch in flight has waited, as the oldest, for links
-	congested bool // batches queue up on the links, so two in flight are enough
+	bytes     int // 0: no limit
+	linkTicks int // for which the oldest batch in flight has waited, as the oldest, for links
+	// congested is set once batches queue up on the links. Two in flight are then enough, even if
+	// Config.AppendsInflightMax allows more, as it does for raft-core.
+	congested bool
 }
+
+// batchShrinkMax is the most by which a slow link divides Config.MessageBytesMax.
+const batchShrinkMax = 64
 
 func (l *batchLimit) isReached(bytes int) bool { return l.bytes > 0 && bytes >= l.bytes }
 
-// onApplied adapts the limit when the oldest batch in flight, of that size, has been applied.
+// onApplied adapts the limit when the oldest batch in flight, of that size, has been applied. The
+// limit doubles if twice that batch would still be in time, unless the batch was far from full.
 func (l *batchLimit) onApplied(bytes int, c *Config) {
 	switch {
 	case l.linkTicks > c.ElectionTicks:
-		l.bytes = max(int(c.MessageBytesMax/64), bytes*c.ElectionTicks/l.linkTicks)
+		l.bytes = max(int(c.MessageBytesMax/batchShrinkMax), bytes*c.ElectionTicks/l.linkTicks)
 	case l.bytes >= int(c.MessageBytesMax):
 		l.bytes = 0
 	case 2*l.linkTicks <= c.ElectionTicks && 2*bytes >= l.bytes:

@@ -179,6 +179,28 @@ func TestOverloadIsRefusedAndEndsWithTheLoad(t *testing.T) {
 	}
 }
 
+// A closed loop always has late writes, which alone must not keep the refusals going.
+func TestRefusalsEndForAClosedLoopThatFits(t *testing.T) {
+	s := newLoadScenario(t, 10, 0)
+	s.offer(20, 20)
+	require.True(t, s.nodes[1].node.Status().Overloaded)
+	s.closedBy = 40
+	s.offer(0, 75)
+	require.False(t, s.nodes[1].node.Status().Overloaded)
+	require.Positive(t, s.result(25, 30).overloaded)
+	r := s.result(80, 95)
+	require.Zero(t, r.overloaded+r.failed)
+}
+
+func TestProbationsCostALongOverloadLittle(t *testing.T) {
+	s := newLoadScenario(t, 10, 0)
+	s.offer(20, 240)
+	r := s.result(15, 240)
+	require.GreaterOrEqual(t, r.done, 225*10*95/100)
+	require.Less(t, r.failed, r.overloaded/20)
+	require.LessOrEqual(t, r.keepAliveTicksMax, 3*ticksPerSecond)
+}
+
 func TestWritesThatWouldSucceedAreNotRefused(t *testing.T) {
 	for name, load := range map[string]func(*loadScenario){
 		"burst":       func(s *loadScenario) { s.sendPuts(150, loadValueBytes, 20) },

@@ -22,10 +22,10 @@ type snapshotState struct {
 	failures      int // consecutive failed saves
 	// replaceAt is the earliest tick at which another unreadable snapshot file may be replaced by a
 	// new snapshot, or 0.
-	replaceAt uint64
-	// compacted is the last Effects.Compact, and compactedFor the newest snapshot's index when
-	// compactLog last ran. compactedForSpace is the last one that overrode a laggard's need.
-	compacted, compactedFor, compactedForSpace uint64
+	replaceAt         uint64
+	compacted         uint64 // the last Effects.Compact
+	compactedForSpace uint64 // the last one that dropped entries which a laggard needed
+	lastSeen          uint64 // the newest snapshot's index when compactLog last ran
 	// catchingUp is set from the install of a received snapshot until this node is ready.
 	catchingUp bool
 

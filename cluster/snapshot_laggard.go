@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"math"
 
 	"go.etcd.io/raft/v3"
@@ -37,7 +38,7 @@ const (
 	ResendSilence                           // it did not respond for too long
 	ResendDiskSpace                         // the leader's disk had no room for the entries
 	ResendUnreadable                        // the leader could not read the entries from its disk
-	ResendNewLeader                         // the leader had compacted the entries before it led
+	ResendNewLeader                         // a new leader has not kept the entries
 )
 
 // findLaggard returns the laggard that is peer, or nil.
@@ -74,13 +75,16 @@ func (n *Node) reportCatchingUp(m *raftpb.Message) {
 // snapshot. If the entries were compacted meanwhile, their read fails, and raft sends one then.
 func (n *Node) inheritLaggard(m *raftpb.Message) {
 	c, has := n.log, m.GetRejectHint()
-	if m.GetVote()&flagCatchingUp == 0 || m.GetTerm() != n.term || n.role.State != Leader || !n.readsLog() {
+	if m.GetVote()&flagCatchingUp == 0 || m.GetTerm() != n.term || n.role.State != Leader || has >= c.base() {
 		return
 	}
-	if has < c.base() && c.retained.describes(has) && c.backlogFits(has, 1) {
+	n.noteLaggard(m.GetFrom())
+	if n.readsLog() && c.retained.describes(has) && c.backlogFits(has, 1) {
 		c.retained.base = has
-		n.noteLaggard(m.GetFrom())
+		return
 	}
+	l := n.findLaggard(m.GetFrom())
+	l.cause = cmp.Or(l.cause, ResendNewLeader)
 }
 
 // updateLaggards renews the list of laggards, in the order of their ids. A follower stops being one

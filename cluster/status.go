@@ -39,6 +39,8 @@ type Status struct {
 	// CannotForward is true while the node is not ready because its forwarding link to the leader
 	// is down.
 	CannotForward bool
+	// Overloaded is true while this leader refuses the writes that wait for its links or disks.
+	Overloaded bool
 	// LeaseUntil is the time, on the clock of EventTick, until which the leader lease lets this
 	// node serve reads locally; 0 if it has no leader lease.
 	LeaseUntil int64
@@ -127,6 +129,7 @@ func (n *Node) Status() Status {
 	}
 	if n.role.State == Leader {
 		s.Peers, s.LeaseUntil = n.peers(), n.leaderLease.until
+		s.Overloaded = n.proposals.overload.Refuses()
 	}
 	return s
 }

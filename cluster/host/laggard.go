@@ -31,7 +31,7 @@ var resendReasons = map[cluster.ResendCause]string{
 	cluster.ResendSilence:    "it did not respond for too long; check its log and its link",
 	cluster.ResendDiskSpace:  "this node's disk has no room for the entries that it lacks; free some space",
 	cluster.ResendUnreadable: "this node could not read the entries that it lacks; check this node's disk",
-	cluster.ResendNewLeader:  "this node had compacted the entries that it lacks before it became the leader",
+	cluster.ResendNewLeader:  "the leader has changed, and this node has not kept the entries that it lacks",
 }
 
 // logResend warns if the peer is about to get a snapshot although it has not caught up from the

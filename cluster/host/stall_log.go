@@ -8,16 +8,16 @@ import (
 	"github.com/lockstepdb/lockstep/internal/statustext"
 )
 
-// stallLog logs when this node can't commit as a leader, or can't forward writes as a follower. Its
-// fields are what it has logged last.
+// stallLog logs when this node can't commit as a leader or is overloaded, or can't forward writes
+// as a follower. Its fields are what it has logged last.
 type stallLog struct {
-	resignations           uint64
-	stalled, cannotForward bool
-	stalledAt              time.Time
+	resignations            uint64
+	stalled, cannotForward  bool
+	stalledAt, overloadedAt time.Time
 }
 
-// stallLogEvery is the least time between two warnings of a stall. With very slow disks, each write
-// would cause one.
+// stallLogEvery is the least time between two warnings of a stall, or of overload. With very slow
+// disks, each write would cause one.
 const stallLogEvery = 30 * time.Second
 
 // update logs what has changed since the last call. s must have node numbers.
@@ -34,6 +34,11 @@ func (l *stallLog) update(log *slog.Logger, s *cluster.Status) {
 		log.Info("this leader makes progress again")
 	}
 	l.resignations, l.stalled = s.Resignations, stalled
+	if s.Overloaded && time.Since(l.overloadedAt) >= stallLogEvery {
+		l.overloadedAt = time.Now()
+		log.Warn("writes are refused as overloaded, because they arrive faster than a quorum's links or disks " +
+			"carry them: write less, or repair the slow or missing nodes")
+	}
 	if s.Role.Leader == 0 || s.CannotForward == l.cannotForward {
 		return // an election says nothing about the link
 	}

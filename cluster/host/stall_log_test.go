@@ -24,6 +24,8 @@ func TestTheLogNamesEachStallOnce(t *testing.T) {
 		{cluster.Status{Role: leads, StallNanos: 4e9}, ""},
 		{cluster.Status{Role: leads}, "makes progress again"},
 		{cluster.Status{Role: leads, StallNanos: 3e9}, ""}, // too soon after the first
+		{cluster.Status{Role: leads, Overloaded: true}, "refused as overloaded"},
+		{cluster.Status{Role: leads, Overloaded: true}, ""},
 		{cluster.Status{Role: follows}, ""},
 		{cluster.Status{Resignations: 1}, "stepped down"},
 		{cluster.Status{Resignations: 1, Role: follows, CannotForward: true}, "can't forward"},

@@ -1,8 +1,6 @@
 package replica
 
 import (
-	"cmp"
-
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/overload"
 )
@@ -104,9 +102,14 @@ func (t *requestTable) expired(now int64) []uint64 {
 // overload.WaitNanos, since some clients close their connection without waiting for the result.
 func (t *requestTable) cancelWrites(owners map[any]bool) {
 	for i := uint32(0); i < t.length && len(owners) > 0; i++ {
-		if e := t.at(i); e.Kind == Write && owners[e.Owner] {
-			e.Deadline = min(cmp.Or(e.Deadline, e.began+overload.WaitNanos), e.began+overload.WaitNanos)
-			t.earliest = min(cmp.Or(t.earliest, e.Deadline), e.Deadline)
+		e := t.at(i)
+		deadline := e.began + overload.WaitNanos
+		if e.Kind != Write || !owners[e.Owner] || (e.Deadline != 0 && e.Deadline <= deadline) {
+			continue
+		}
+		e.Deadline = deadline
+		if t.earliest == 0 || deadline < t.earliest {
+			t.earliest = deadline
 		}
 	}
 }

@@ -35,6 +35,7 @@ type EncodedCall struct {
 	frames     []byte // the trace frame, if there is one, and the call's frame
 	traceBytes int
 	keepAlive  bool
+	refusable  bool // under overload; false for calls that relieve the cluster or repair it
 	pushedAt   int64
 }
 
@@ -46,8 +47,12 @@ func EncodeCall(c *Call) EncodedCall {
 		size += c.Command.Size()
 	}
 	trace := appendTrace(make([]byte, 0, size), &c.Trace)
-	keepAlive := c.Kind == CallWrite && c.Command.Kind == kv.KeepAlive
-	return EncodedCall{id: c.ID, frames: appendCall(trace, c), traceBytes: len(trace), keepAlive: keepAlive}
+	encoded := EncodedCall{id: c.ID, frames: appendCall(trace, c), traceBytes: len(trace)}
+	if c.Kind == CallWrite {
+		encoded.keepAlive = c.Command.Kind == kv.KeepAlive
+		encoded.refusable = !encoded.keepAlive && c.Command.Kind != kv.RevokeLease
+	}
+	return encoded
 }
 
 // ForwardQueue queues the requests that a node forwards to one peer, and tracks those that await a
@@ -89,7 +94,10 @@ func (q *ForwardQueue) Push(c EncodedCall, now int64) cluster.Reason {
 	case len(q.queued)+len(q.inFlight) >= q.callsMax, q.bytes > 0 && q.bytes+len(c.frames) > q.bytesMax:
 		return cluster.ReasonOverloaded
 	}
-	at := sort.Search(len(q.queued), func(i int) bool { return c.keepAlive && !q.queued[i].keepAlive })
+	at := len(q.queued)
+	if c.keepAlive {
+		at = q.keepAlives()
+	}
 	c.pushedAt = now
 	q.queued = slices.Insert(q.queued, at, c)
 	q.bytes += len(c.frames)
@@ -97,22 +105,31 @@ func (q *ForwardQueue) Push(c EncodedCall, now int64) cluster.Reason {
 	return cluster.ReasonNone
 }
 
-// RefuseLate follows each Push. While the link is overloaded, it drops the calls that have waited
-// too long, except keep-alives, and returns their replies. The leader can't see that wait.
+// keepAlives returns the number of queued keep-alives.
+func (q *ForwardQueue) keepAlives() int {
+	return sort.Search(len(q.queued), func(i int) bool { return !q.queued[i].keepAlive })
+}
+
+// RefuseLate follows each Push. While the link is overloaded, it drops the writes that have waited
+// too long, and returns their replies. The leader can't see that wait.
 func (q *ForwardQueue) RefuseLate(now int64) (replies []cluster.Reply) {
-	first := sort.Search(len(q.queued), func(i int) bool { return !q.queued[i].keepAlive })
-	late := sort.Search(len(q.queued)-first, func(i int) bool {
-		return now-q.queued[first+i].pushedAt < overload.WaitNanos
-	})
-	if !q.overload.MustRefuse(now, late > 0) {
+	isLate := func(c EncodedCall) bool { return c.refusable && now-c.pushedAt >= overload.WaitNanos }
+	others := q.queued[q.keepAlives():]
+	oldest := slices.IndexFunc(others, func(c EncodedCall) bool { return c.refusable })
+	refuse := q.overload.Observe(now, oldest >= 0 && isLate(others[oldest]))
+	if !refuse {
 		return nil
 	}
-	for _, c := range q.queued[first : first+late] {
-		q.bytes -= len(c.frames)
-		replies = append(replies, cluster.Reply{ID: c.id, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded})
+	for _, c := range q.queued {
+		if isLate(c) {
+			q.bytes -= len(c.frames)
+			replies = append(replies, cluster.Reply{
+				ID: c.id, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded,
+			})
+		}
 	}
-	q.queued = slices.Delete(q.queued, first, first+late)
-	q.trackCalls(-late)
+	q.queued = slices.DeleteFunc(q.queued, isLate)
+	q.trackCalls(-len(replies))
 	return replies
 }
 

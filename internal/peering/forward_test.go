@@ -132,8 +132,8 @@ func FuzzReply(f *testing.F) {
 
 func write(id uint64, kind kv.CommandKind) EncodedCall {
 	command := put("k", "v")
-	if kind == kv.KeepAlive {
-		command = &kv.Command{Kind: kv.KeepAlive, Lease: id}
+	if kind != kv.Put {
+		command = &kv.Command{Kind: kind, Lease: id}
 	}
 	return EncodeCall(&Call{ID: id, Kind: CallWrite, Command: command})
 }
@@ -168,10 +168,13 @@ func TestASlowLinkRefusesCallsOnlyIfCallersGiveUp(t *testing.T) {
 			kind := kv.Put
 			if id%20 == 0 {
 				kind = kv.KeepAlive
+			} else if id%100 == 1 {
+				kind = kv.RevokeLease
 			}
 			q.Push(write(id, kind), int64(id*step))
 			for _, r := range q.RefuseLate(int64(id * step)) {
 				require.NotZero(t, r.ID%20, "a keep-alive is not refused")
+				require.NotEqualValues(t, 1, r.ID%100, "a revocation is not refused")
 				require.Equal(t, cluster.Reply{ID: r.ID, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded}, r)
 				refused++
 			}

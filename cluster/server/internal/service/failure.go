@@ -175,9 +175,9 @@ func (s *Service) FailureDetail(f *Failure) string {
 	case outcome.ReasonDiskFull:
 		return fmt.Sprintf("it is %d bytes on this node (storage.disk-reserve)", s.DiskReserveBytes)
 	case outcome.ReasonOverloaded:
-		return fmt.Sprintf("the limit is %d requests in progress (server.pending-max), fewer if they are "+
-			"large, while this node or others are near their memory limit (memory-limit), or while writes arrive "+
-			"faster than the nodes' links or disks carry them", s.PendingMax)
+		return fmt.Sprintf("writes arrive faster than the nodes' links or disks carry them, a node is near its "+
+			"memory limit (memory-limit), or too many requests are in progress: the limit is %d "+
+			"(server.pending-max), and less for large ones", s.PendingMax)
 	case outcome.ReasonSequenceOutOfWindow:
 		return fmt.Sprintf("the limit is %d after the acknowledged one (kv.session-window)", s.SessionWindow)
 	case outcome.ReasonRequestKeysFull:
