@@ -1,35 +1,58 @@
 # With the bug entries-after-snapshot-dropped of sim/bugs (a leader drops the entries that follow a snapshot in transit)
-# this run fails the check "panic".
+# this run fails the check "catch-up".
 version: 1
-seed: 9
+seed: 15
 profile: standard
 nodes: 3
-safety: 13s
+safety: 17.636363636s
 liveness: 60s
 node:
   tick: 100ms
   election_ticks: 5
   heartbeat_ticks: 1
-  request_ticks: 50
+  request_ticks: 100
+  entry_bytes: 51840
+  message_bytes: 48784
+  inflight_bytes: 155520
   snapshot_entries: 1000
-  tail_entries: 1
-  segment_bytes: 65536
-  founding_version: 3
+  snapshot_bytes: 155520
+  tail_entries: 16
+  segment_bytes: 9720
+  history_bytes: 2000
+  founding_version: 4
+  knobs:
+    snapshot_chunk_bytes: 4096
+    tail_bytes: 4096
+    probe_bytes: 256
+    forward_packet_bytes: 256
 network:
-  latency_min: 1ms
+  latency_min: 50us
   latency_max: 1ms
   ordered: true
+  connections: true
 disk:
   sync_min: 100us
-  sync_max: 40ms
+  sync_max: 2ms
 clients:
-  count: 2
-  pipeline: 1
-  sessions: true
-  attempt: 2s
-  deadline: 6s
+  count: 1
+  pipeline: 8
+  sessions: false
+  attempt: 5s
+  deadline: 5s
+  padding: 4000
+bulk:
+  keys: 20
+  value_bytes: 7276
+load:
+  at: 3s
+  every: 185.185ms
+  burst: 1
+  laggard: 3
+  catch_up: 13.636363636s
+  log_bytes: 1043648
+replacement: automatic
 faults:
-  - {at: 11.994679s, for: 22ms, do: stop, node: "3"}
+  - {at: 2.75s, for: 250ms, do: wipe, node: "3"}
+  - {at: 3s, for: 17.636363636s, do: narrow, node: "3", rate: 52840}
 operations:
-  - {at: 11.981344s, client: 1, do: put, key: k1, number: 190}
-  - {at: 12.240298s, client: 2, do: put, key: k1, number: 196}
+  - {at: 2s, client: 1, do: transfer, node: 1, number: 1}

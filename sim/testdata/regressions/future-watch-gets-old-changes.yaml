@@ -1,7 +1,7 @@
 # With the bug future-watch-gets-old-changes of sim/bugs (a watch from a revision that does not exist yet gets the changes before it)
 # this run fails the check "panic".
 version: 1
-seed: 2
+seed: 3
 profile: standard
 nodes: 6
 safety: 60s

@@ -1,7 +1,7 @@
 # With the bug snapshot-drops-entries of sim/bugs (a snapshot removes entries behind it that the follower has acknowledged)
 # this run fails the check "snapshot".
 version: 1
-seed: 39
+seed: 44
 profile: standard
 nodes: 4
 safety: 2.13s

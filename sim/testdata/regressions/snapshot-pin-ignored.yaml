@@ -1,7 +1,7 @@
 # With the bug snapshot-pin-ignored of sim/bugs (a key that is deleted while a snapshot is written is missing there)
 # this run fails the check "state".
 version: 1
-seed: 59
+seed: 62
 profile: standard
 nodes: 6
 safety: 22.515s

@@ -1,7 +1,7 @@
 # With the bug two-snapshots-received of sim/bugs (a node receives several snapshots at once)
 # this run fails the check "snapshot".
 version: 1
-seed: 770
+seed: 800
 profile: standard
 nodes: 5
 spares: 1
