@@ -25,7 +25,7 @@ func (n *Node) refuseIfOverloaded() {
 	}
 	p, surplus := &n.proposals, n.surplusCommands()
 	backlog := slices.ContainsFunc(p.queue[:surplus], isLate)
-	refuse := p.overload.Observe(n.clock.now, backlog)
+	refuse := p.overload.Observe(n.clock.now, len(p.queue)+p.open, backlog)
 	if !refuse {
 		return
 	}

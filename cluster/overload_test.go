@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/kv"
@@ -30,6 +31,8 @@ type loadScenario struct {
 	writes   []*loadWrite
 	open     []*loadWrite
 	closedBy int // the number of callers that write again as soon as they have a reply
+	// closedPatience is how many seconds those callers wait; default 20.
+	closedPatience int
 
 	hidesCancellations bool
 }
@@ -127,7 +130,7 @@ func (s *loadScenario) advance() {
 			s.open = append(s.open, w)
 		}
 	}
-	s.sendPuts(s.closedBy-len(s.open), loadValueBytes, 20)
+	s.sendPuts(s.closedBy-len(s.open), loadValueBytes, cmp.Or(s.closedPatience, 20))
 }
 
 type loadResult struct{ done, overloaded, failed, keepAliveTicksMax int }
@@ -160,7 +163,7 @@ func TestOverloadIsRefusedAndEndsWithTheLoad(t *testing.T) {
 		"link with many batches in flight": {10, 0, 10, 20, 64},
 		"link at ten times":                {10, 0, 10, 100, 2},
 		"link of less than a batch":        {4, 0, 4, 8, 2},
-		"disk":                             {0, 16, 12, 25, 2},
+		"disk":                             {0, 16, 24, 50, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newLoadScenario(t, c.linkValues, c.syncTicks)
@@ -172,6 +175,7 @@ func TestOverloadIsRefusedAndEndsWithTheLoad(t *testing.T) {
 			r := s.result(15, 45)
 			require.GreaterOrEqual(t, r.done, 30*c.capacity*9/10)
 			require.Zero(t, r.failed)
+			require.Positive(t, r.overloaded)
 			require.LessOrEqual(t, r.keepAliveTicksMax, 3*ticksPerSecond)
 			r = s.result(47, 60)
 			require.Zero(t, r.overloaded+r.failed, "of a load that fits, and of a burst after it")
@@ -181,24 +185,36 @@ func TestOverloadIsRefusedAndEndsWithTheLoad(t *testing.T) {
 
 // A closed loop always has late writes, which alone must not keep the refusals going.
 func TestRefusalsEndForAClosedLoopThatFits(t *testing.T) {
-	s := newLoadScenario(t, 10, 0)
-	s.offer(20, 20)
-	require.True(t, s.nodes[1].node.Status().Overloaded)
-	s.closedBy = 40
-	s.offer(0, 75)
-	require.False(t, s.nodes[1].node.Status().Overloaded)
-	require.Positive(t, s.result(25, 30).overloaded)
-	r := s.result(80, 95)
-	require.Zero(t, r.overloaded+r.failed)
+	for bottleneck, c := range map[string][2]int{"link": {10, 0}, "disk": {0, 16}} {
+		t.Run(bottleneck, func(t *testing.T) {
+			s := newLoadScenario(t, c[0], c[1])
+			s.offer(50, 15)
+			require.True(t, s.nodes[1].node.Status().Overloaded)
+			s.closedBy = 60
+			s.offer(0, 50)
+			require.False(t, s.nodes[1].node.Status().Overloaded)
+			r := s.result(25, 65)
+			require.Zero(t, r.overloaded+r.failed)
+		})
+	}
 }
 
 func TestProbationsCostALongOverloadLittle(t *testing.T) {
-	s := newLoadScenario(t, 10, 0)
-	s.offer(20, 240)
-	r := s.result(15, 240)
-	require.GreaterOrEqual(t, r.done, 225*10*95/100)
-	require.Less(t, r.failed, r.overloaded/20)
-	require.LessOrEqual(t, r.keepAliveTicksMax, 3*ticksPerSecond)
+	for name, c := range map[string]struct{ offered, closedBy, failedMax int }{
+		"twice the capacity":    {offered: 20},
+		"just above it":         {offered: 11, failedMax: 50},
+		"too many closed loops": {closedBy: 100, failedMax: 200},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newLoadScenario(t, 10, 0)
+			s.closedBy, s.closedPatience = c.closedBy, 5
+			s.offer(c.offered, 240)
+			r := s.result(40, 240)
+			require.GreaterOrEqual(t, r.done, 200*10*90/100)
+			require.LessOrEqual(t, r.failed, c.failedMax)
+			require.LessOrEqual(t, r.keepAliveTicksMax, 3*ticksPerSecond)
+		})
+	}
 }
 
 func TestWritesThatWouldSucceedAreNotRefused(t *testing.T) {

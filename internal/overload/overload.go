@@ -7,21 +7,26 @@
 //
 // While it applies, no caller gives up, so nothing shows whether it is still needed: a closed loop
 // of patient callers always has late writes. The limit is therefore lifted on probation from time
-// to time, and returns as soon as callers give up again.
+// to time. It returns if the queue keeps growing, as that of a closed loop does not, or if callers
+// give up again.
 package overload
 
 const (
 	// WaitNanos is how long a write may wait in the queue during overload.
 	WaitNanos   = 500_000_000
 	windowNanos = 1_000_000_000
-	// windowsMin is in how many consecutive windows callers must give up. A pause of the queue is
-	// a single window, however long it is. The others allow for the backlog that a pause leaves.
-	windowsMin = 4
-	// calmNanos is the time without a refusal after which the overload is over.
+	// badWindowsMin is in how many consecutive windows callers must give up. A pause of the queue
+	// is a single window, however long it is. The others allow for the backlog that a pause leaves.
+	badWindowsMin = 4
+	// calmNanos is the time without a late write after which the overload is over.
 	calmNanos = 3_000_000_000
-	// The time until a probation starts at holdNanosMin, and doubles with each one that fails,
-	// since that wastes some seconds of writes.
-	holdNanosMin, holdNanosMax = 60_000_000_000, 480_000_000_000
+	// A probation lasts for probationNanos. In its first returnNanos the callers that were refused
+	// come back. It fails if the open writes then grow by more than 1/growthPart.
+	probationNanos, returnNanos = 30_000_000_000, 1_200_000_000
+	growthPart                  = 4
+	// The time until a probation starts at holdNanosMin. It doubles whenever callers give up during
+	// one, since that wastes some seconds of writes.
+	holdNanosMin, holdNanosMax = 10_000_000_000, 160_000_000_000
 )
 
 type state uint8
@@ -37,10 +42,12 @@ const (
 type Detector struct {
 	window     window
 	badWindows int // in a row, in which at least a third of the bytes was abandoned
-	state      state
-	since      int64 // when the refusals or the probation began
-	refusedAt  int64 // when a write was last refused
-	holdNanos  int64 // from the first refusal until the probation
+
+	state     state
+	since     int64 // when the refusals or the probation began
+	lateAt    int64 // when the queue last had a late write
+	holdNanos int64 // from the first refusal until the probation
+	openMax   int   // the most open writes with which the probation continues
 }
 
 // window lasts for windowNanos, and then until the queue has advanced.
@@ -58,47 +65,49 @@ func (d *Detector) Done(bytes int) {
 // Abandoned records that a write has expired or was canceled.
 func (d *Detector) Abandoned(bytes int) { d.window.abandonedBytes += bytes }
 
-// Observe must be called often. backlog says whether the queue holds writes that have waited for
-// WaitNanos. The result is whether to refuse those now.
-func (d *Detector) Observe(now int64, backlog bool) (refuse bool) {
+// Observe must be called often. open counts the writes without a result, and backlog says whether
+// some have been queued for WaitNanos. The result is whether to refuse those now.
+func (d *Detector) Observe(now int64, open int, backlog bool) (refuse bool) {
 	d.countWindow(now, backlog)
-	switch {
-	case d.state == normal && d.badWindows >= windowsMin:
+	if backlog {
+		d.lateAt = now
+	}
+	switch age := now - d.since; {
+	case now-d.lateAt >= calmNanos:
+		d.state = normal
+	case d.state == normal && d.badWindows >= badWindowsMin:
 		d.beginRefusals(now, holdNanosMin)
-	case d.state == refusing && now-d.refusedAt >= calmNanos:
-		d.state = normal
-	case d.state == refusing && now-d.since >= d.holdNanos:
-		d.state, d.since, d.badWindows = onProbation, now, 0
-	case d.state == onProbation && d.badWindows > 0:
+	case d.state == refusing && age >= d.holdNanos:
+		d.state, d.since, d.badWindows, d.openMax = onProbation, now, 0, open
+	case d.state != onProbation:
+	case age < returnNanos:
+		d.openMax = max(d.openMax, open+open/growthPart+1)
+	case d.badWindows > 0:
 		d.beginRefusals(now, min(2*d.holdNanos, holdNanosMax))
-	case d.state == onProbation && now-d.since >= holdNanosMin:
+	case open > d.openMax:
+		d.beginRefusals(now, d.holdNanos)
+	case age >= probationNanos:
 		d.state = normal
 	}
-	refuse = d.state == refusing && backlog
-	if refuse {
-		d.refusedAt = now
-	}
-	return refuse
+	return d.state == refusing && backlog
 }
 
 // Refuses reports whether the limit on the wait applies.
 func (d *Detector) Refuses() bool { return d.state == refusing }
 
 func (d *Detector) beginRefusals(now, holdNanos int64) {
-	d.state, d.since, d.refusedAt, d.holdNanos = refusing, now, now, holdNanos
+	d.state, d.since, d.holdNanos = refusing, now, holdNanos
 }
 
-// countWindow ends the current window if it is complete. Without a backlog, none counts.
+// countWindow ends the current window if it is complete. Without a backlog, the count starts over.
 func (d *Detector) countWindow(now int64, backlog bool) {
 	w := d.window
-	switch {
-	case !backlog:
-		d.window, d.badWindows = window{began: now}, 0
-	case !w.advanced || now-w.began < windowNanos:
-	case w.abandonedBytes == 0 || 2*w.abandonedBytes < w.doneBytes:
-		d.window, d.badWindows = window{began: now}, 0
-	default:
-		d.window = window{began: now}
-		d.badWindows++
+	if backlog && (!w.advanced || now-w.began < windowNanos) {
+		return
+	}
+	d.window = window{began: now}
+	d.badWindows++
+	if !backlog || w.abandonedBytes == 0 || 2*w.abandonedBytes < w.doneBytes {
+		d.badWindows = 0
 	}
 }

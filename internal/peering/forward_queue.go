@@ -116,7 +116,8 @@ func (q *ForwardQueue) RefuseLate(now int64) (replies []cluster.Reply) {
 	isLate := func(c EncodedCall) bool { return c.refusable && now-c.pushedAt >= overload.WaitNanos }
 	others := q.queued[q.keepAlives():]
 	oldest := slices.IndexFunc(others, func(c EncodedCall) bool { return c.refusable })
-	refuse := q.overload.Observe(now, oldest >= 0 && isLate(others[oldest]))
+	backlog := oldest >= 0 && isLate(others[oldest])
+	refuse := q.overload.Observe(now, len(q.queued)+len(q.inFlight), backlog)
 	if !refuse {
 		return nil
 	}

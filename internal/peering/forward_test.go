@@ -190,6 +190,6 @@ func TestASlowLinkRefusesCallsOnlyIfCallersGiveUp(t *testing.T) {
 			}
 		}
 		require.Equal(t, givesUp, refused > 0)
-		require.Equal(t, givesUp, longestWait*step < 1e9, "a call waits for %d steps", longestWait)
+		require.Equal(t, givesUp, longestWait*step < 2e9, "a call waits for %d steps", longestWait)
 	}
 }

@@ -1,10 +1,10 @@
-# An overload that outlasts the first probation, in which the refusals are suspended. They must
+# An overload that outlasts several probations, in which the refusals are suspended. They must
 # resume before a lease is lost or many writes have timed out.
 version: 1
 seed: 74
 profile: standard
 nodes: 3
-safety: 105s
+safety: 65s
 liveness: 60s
 node:
   tick: 100ms
@@ -44,6 +44,6 @@ load:
   lease: 10s
   capacity: 10
 faults:
-  - {at: 2.5s, for: 105s, do: crash, node: follower}
-  - {at: 3s, for: 105s, do: narrow, node: follower, rate: 24200}
+  - {at: 2.5s, for: 65s, do: crash, node: follower}
+  - {at: 3s, for: 65s, do: narrow, node: follower, rate: 24200}
 operations: []
