@@ -169,7 +169,7 @@ func TestOverloadIsRefusedAndEndsWithTheLoad(t *testing.T) {
 			s := newLoadScenario(t, c.linkValues, c.syncTicks)
 			s.nodes[1].node.config.AppendsInflightMax = c.batches
 			s.offer(c.offered, 45)
-			s.offer(c.capacity*3/4, 6)
+			s.offer(min(c.capacity*3/4, 12), 6) // at most a batch for each sync
 			s.sendPuts(5*c.capacity, loadValueBytes, 20)
 
 			r := s.result(15, 45)
