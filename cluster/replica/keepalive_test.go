@@ -78,6 +78,9 @@ func TestOnlyKeepAlivesAreGivenUpWithTheirLeader(t *testing.T) {
 		} else {
 			require.Equal(t, cluster.Unknown, keepAlive.reply.Outcome)
 		}
+		if at != cut {
+			require.NotEqual(t, cut.id, keepAlive.reply.Leader, "the client must not try the old leader")
+		}
 		require.Nil(t, put.reply, "the next leader may still commit it")
 	})
 }

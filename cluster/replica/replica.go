@@ -250,6 +250,10 @@ func (r *Replica) onReply(reply *cluster.Reply) {
 	if e == nil {
 		return // already answered: its deadline passed while it was forwarded
 	}
+	if e.forwarded && e.canceled {
+		// The node that did not answer in time may no longer lead, and the client would go there.
+		reply.Leader = r.role.Leader
+	}
 	if !r.retry(reply, e) {
 		r.respond(reply.ID, e, *reply)
 	}
