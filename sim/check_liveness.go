@@ -98,6 +98,8 @@ func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 		// cluster must still become quiescent, so the follower can't drop entries forever.
 	case d.Outcome == policy.Unknown && !w.plan.Clients.Sessions && w.process(k.node).permanentFault != "":
 		// The failure is legitimate: the node may be unable to forward the write.
+	case d.Outcome == policy.Unknown && !w.plan.Clients.Sessions && !w.process(k.node).up:
+		// The failure is legitimate: after a refusal the client has tried a node that stays down.
 	case !w.canLose(nil): // an earlier membership change has destroyed the quorum
 		w.probe(probeNoQuorum)
 		w.finished = true
