@@ -90,8 +90,8 @@ groups:
       # A follower is more than 5,000 log entries behind the leader. If it is down, start it.
       # Otherwise, compare its disk and network with those of the other nodes.
       #
-      # The node catches up by itself, if necessary from a snapshot. If clients write a large part
-      # of the store during each such transfer, it catches up only when the load falls.
+      # The node catches up by itself, if necessary from a snapshot. If it gets one after another,
+      # see [A follower does not catch up](#a-follower-does-not-catch-up).
       - alert: LockstepFollowerLags
         expr: max by (namespace, job, peer) (lockstep_raft_peer_lag_entries) > 5000
         for: 2m
@@ -179,8 +179,8 @@ groups:
       # - `no_leader`, `outcome_unknown`, `deadline`: see [LockstepNoLeader](#lockstepnoleader),
       #   [LockstepLeaderChanges](#lockstepleaderchanges), and
       #   [Writes fail although all nodes run](#writes-fail-although-all-nodes-run).
-      # - `overloaded`: send fewer requests at once, or give the nodes more CPUs, more memory or
-      #   faster disks.
+      # - `overloaded`: send fewer requests at once, or give the nodes more CPUs, more memory, or
+      #   faster disks and links. See [Overload](../../docs/limits.md#overload).
       # - `data_full`: see [LockstepDataNearLimit](#lockstepdatanearlimit).
       # - `disk_full`: see [LockstepDiskFull](#lockstepdiskfull).
       # - `leases_full`: see [LockstepLeasesNearLimit](#lockstepleasesnearlimit).
