@@ -180,7 +180,7 @@ groups:
       #   [LockstepLeaderChanges](#lockstepleaderchanges), and
       #   [Writes fail although all nodes run](#writes-fail-although-all-nodes-run).
       # - `overloaded`: send fewer requests at once, or give the nodes more CPUs, more memory, or
-      #   faster disks and links. See [Overload](../../docs/limits.md#overload).
+      #   faster disks and links. See [Overload](docs/limits.md#overload).
       # - `data_full`: see [LockstepDataNearLimit](#lockstepdatanearlimit).
       # - `disk_full`: see [LockstepDiskFull](#lockstepdiskfull).
       # - `leases_full`: see [LockstepLeasesNearLimit](#lockstepleasesnearlimit).
