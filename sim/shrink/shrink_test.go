@@ -66,6 +66,7 @@ func drawSmallPlan(t *rapid.T) *plan.Plan {
 	require.NoError(t, err)
 	p.Operations = p.Operations[:min(len(p.Operations), rapid.IntRange(0, 12).Draw(t, "operations"))]
 	p.Faults = p.Faults[:min(len(p.Faults), rapid.IntRange(0, 8).Draw(t, "faults"))]
+	p.Load = plan.Load{} // see TestAPlanThatNeedsItsLoadOnlyLosesFaults
 	return p
 }
 
