@@ -13,7 +13,7 @@ type Load struct {
 	Burst int      `yaml:"burst,omitempty"`
 	// AtFollower sends the requests to a follower instead of the leader. It needs Clients.Forward.
 	AtFollower bool `yaml:"at_follower,omitempty"`
-	// Lease is the time to live of a lease that the client renews and must not lose; 0 for none.
+	// Lease is the TTL of a lease that the client renews and must not lose; 0 for none.
 	Lease Duration `yaml:"lease,omitempty"`
 	// Capacity is how many puts the quorum can commit in a second, if that is less than the load.
 	Capacity int `yaml:"capacity,omitempty"`

@@ -71,7 +71,7 @@ func Shrink(ctx context.Context, p *plan.Plan, stream Lives, o Options) (Result,
 	s.signature, s.report = first.FailureSignature(), first
 	if !s.needsLoad() {
 		s.lowerThresholds()
-		for s.round(0) || s.o.Seeds > 0 && s.round(s.o.Seeds) {
+		for s.round(0) || (s.o.Seeds > 0 && s.round(s.o.Seeds)) {
 		}
 	}
 	return Result{Plan: s.best, Report: s.report, First: first, Tries: s.tries, Minimal: !s.isExhausted()}, s.err
