@@ -61,6 +61,8 @@
 //   - A persistent tree that is published after each entry: it is far slower.
 //   - Freezing the tables for a snapshot, with an overlay for new writes: that serves no ranges or
 //     transactions.
+//   - Keeping the history for a long read, or the values that it has yet to return: slow clients
+//     would decide how much memory a node needs. See RangeCursor.
 //   - Prefetching the B-tree's nodes: the second search costs what it saves.
 //   - For a large delete, allocating tombstones in blocks starts a garbage collection. Visiting no
 //     key needs sums in the index to keep the data size, and those cost every overwrite a search.
@@ -82,7 +84,7 @@
 //	command*   commands and results, their validation and cost
 //	apply*     applying an entry in bounded steps: dispatch, work metering, prefetching
 //	txn*       transactions: types, validation, compares, writes and reads
-//	range*     range reads
+//	range*     range reads, and their continuation after a compaction
 //	mvcc_*     storage: versions, hash table, B-tree, history, compaction, changes for watches
 //	lease*     leases: queries, the table with its expiry heap, grant, revocation and expiry
 //	session*   stored results by session or request key; writeDeduplicated uses them for retries

@@ -34,19 +34,23 @@ type Range struct {
 	// Reverse returns the last keys first. KeysOnly leaves the values out. CountOnly returns no
 	// items.
 	Reverse, KeysOnly, CountOnly bool
+
+	cursor cursorRange
 }
 
 // RangeResult holds the keys that a Range selected, all read at one revision.
 type RangeResult struct {
 	// Revision is the revision that was read. To get the next page of the same state, read again at
 	// this revision, with Range.Key set to the last key plus "\x00". For a reverse range, set
-	// Range.End to the last key instead.
+	// Range.End to the last key instead. A RangeCursor does that, and survives most compactions.
 	Revision uint64
 	Items    []KeyValue
 	// Count is the number of keys in the range, whatever the limits.
 	Count uint64
 	// More is true if a limit cut the items short.
 	More bool
+
+	cursor cursorResult
 }
 
 // PrefixEnd returns the End of the range of all keys that begin with prefix. For an empty prefix it

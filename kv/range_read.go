@@ -2,6 +2,7 @@ package kv
 
 import (
 	"bytes"
+	"cmp"
 
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 )
@@ -49,6 +50,9 @@ func (m *Machine) Range(r *Range) (RangeResult, error) {
 		m.trackReaderBegin()
 		defer m.trackReaderEnd()
 	}
+	if r.cursor.keys > 0 {
+		return m.continueRange(r)
+	}
 	bounds := m.Bounds()
 	if err := r.Validate(&bounds); err != nil {
 		return RangeResult{}, err
@@ -62,26 +66,35 @@ func (m *Machine) Range(r *Range) (RangeResult, error) {
 }
 
 func (m *Machine) rangeOnce(r *Range) (RangeResult, error) {
-	v := m.openView(r.Revision)
+	return m.readView(r.Revision, func(v *view, revision uint64) RangeResult {
+		var c scan
+		work := unlimited() // a reader's work does not delay the writer's steps
+		c.begin(v, r, revision, &work)
+		c.run(&m.store, &work)
+		if limit := r.cursor.limit; len(c.result.Items) < limit && c.result.More && uint64(limit) < c.result.Count {
+			c.result.cursor.limitKey = m.nthUnchanged(v, r, revision, revision, uint64(limit))
+		}
+		return c.result
+	})
+}
+
+// readView calls read with a view for the revision asked, which is 0 for the newest. It fails if
+// that revision is not readable, or if versions that read needs were trimmed meanwhile.
+func (m *Machine) readView(asked uint64, read func(v *view, revision uint64) RangeResult) (RangeResult, error) {
+	v := m.openView(asked)
 	defer m.closeView(v)
-	revision := v.revision
-	if r.Revision != 0 {
-		revision = r.Revision
-	}
+	revision := cmp.Or(asked, v.revision)
 	if revision > v.revision {
 		return RangeResult{}, &FutureRevisionError{Requested: revision, Newest: v.revision}
 	}
 	// Check the compaction floor after opening the view, which pins the revision's versions if the
 	// floor rises later.
-	if floor := m.compacted(); revision < floor && r.Revision != 0 {
+	if floor := m.compacted(); revision < floor && asked != 0 {
 		return RangeResult{}, &CompactedError{Requested: revision, Oldest: floor}
 	}
-	var c scan
-	work := unlimited() // a reader's work does not delay the writer's steps
-	c.begin(v, r, revision, &work)
-	c.run(&m.store, &work)
+	result := read(v, revision)
 	if m.lostRevision.Load() > revision {
 		return RangeResult{}, &CompactedError{Requested: revision, Oldest: m.Compacted()}
 	}
-	return c.result, nil
+	return result, nil
 }

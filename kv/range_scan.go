@@ -16,6 +16,9 @@ type scan struct {
 	keys    keySpan
 	view    *view
 	result  RangeResult
+	// modRevisionMax is the revision that is read, unless the scan must skip keys that were written
+	// after an earlier one; see continueRange.
+	modRevisionMax uint64
 
 	// undoEnd is where undoChanges continues. It walks the history backwards, and has already
 	// corrected the key count for the writes from this position on.
@@ -38,7 +41,7 @@ const prefetchKeys = 32
 // begin starts a scan of r at the given revision, and charges its work to m. The B-tree view v must
 // stay open until run has returned true.
 func (c *scan) begin(v *view, r *Range, revision uint64, m *meter) {
-	*c = scan{request: *r, keys: r.span(), view: v, result: RangeResult{Revision: revision}}
+	*c = scan{request: *r, keys: r.span(), view: v, result: RangeResult{Revision: revision}, modRevisionMax: revision}
 	if !c.keys.isEmpty() {
 		c.result.Count, c.undoEnd = v.count(&c.keys, m), v.historyEnd
 	}
@@ -123,7 +126,7 @@ func (c *scan) collect(s *store, m *meter) (done bool) {
 			return true // the version was trimmed, which the caller detects
 		case v.modRevision > c.result.Revision:
 			c.prefetched[c.next] = s.history.predecessor(v)
-		case v.deleted() || c.view.deferred.hides(v, c.result.Revision):
+		case v.deleted() || c.view.deferred.hides(v, c.result.Revision) || v.modRevision > c.modRevisionMax:
 			c.next++
 		default:
 			c.next++

@@ -51,6 +51,8 @@ func (c *controller) next() {
 			c.call("Compact", g.Compaction(), nil)
 		case n < 9:
 			continue
+		case n < 11 && e.SlowReads:
+			c.readSlowly()
 		case n < 14 && e.Reads:
 			c.call("Range", c.widen(g.Range()), nil)
 		case n >= 14 && n < 17 && e.Reads:
@@ -77,8 +79,14 @@ func (c *controller) next() {
 // call sends a request of the KV or the Lease service, and verifies the result. If the call
 // succeeds, then is called with the response, unless it is nil.
 func (c *controller) call(method string, q any, then func(response any)) {
+	c.sendCall(&etcdCall{method: method}, q, then)
+}
+
+// sendCall is call for a call k whose method is set.
+func (c *controller) sendCall(k *etcdCall, q any, then func(response any)) {
 	var response any
-	c.sendAndContinue(&etcdCall{method: method, requests: []any{q}}, q, func(r any) {
+	k.requests = []any{q}
+	c.sendAndContinue(k, q, func(r any) {
 		if response == nil {
 			response = r
 		} else { // a further message of RangeStream

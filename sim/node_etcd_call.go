@@ -37,6 +37,8 @@ type etcdCall struct {
 	onResponse func(any)
 	onReturn   func(error)
 	returned   bool
+	// betweenParts, if set, is called after each part of a response. The handler waits for resume.
+	betweenParts func(resume func())
 
 	declared        []keyAccess // the ranges that the access list would check
 	namesKeys       bool        // the request is of a type that declares keys
@@ -133,6 +135,9 @@ func (k *etcdCall) deliver(sent any) (err error) {
 	}
 	k.checkKeysSent(response, valueBytes)
 	k.onResponse(response)
+	if k.method == "RangeStream" {
+		k.awaitReader()
+	}
 	return nil
 }
 
@@ -151,6 +156,7 @@ func (k *etcdCall) decodeParts(r *parts.Response) (proto.Message, error) {
 			encoded = append(encoded, m...)
 		case *etcd.Page:
 			encoded = m.Append(encoded)
+			k.awaitReader()
 		case proto.Message:
 			encoded, _ = proto.MarshalOptions{}.MarshalAppend(encoded, m)
 		}

@@ -65,7 +65,14 @@ type RefusedError struct {
 	Cause    error // the context's error or the deadline, if that ended the retries
 	// OldestRevision is the oldest readable revision, if the call asked for a compacted one.
 	OldestRevision uint64
+
+	listBegun bool // the call was a List that had returned keys
 }
+
+// continueListAdvice is for a List whose revision was compacted after it had returned keys. Reading
+// again from the start may not help, since the caller's own writes can displace the revision.
+const continueListAdvice = "continue after the last key at the newest revision, with From or To, " +
+	"and use IfRevision if you rewrite the keys"
 
 func (e *RefusedError) Error() string {
 	text := describe(e.Operation+" refused, nothing was changed", e.Reason, e.Node, e.Message, e.Attempts, e.Cause)
@@ -77,6 +84,9 @@ func (e *RefusedError) Error() string {
 	}
 	if e.Reason == policy.ReasonNoAnswer && e.Operation == "backup" {
 		return text + "; check that node and the connection to it, then try again"
+	}
+	if e.Reason == policy.ReasonCompacted && e.listBegun {
+		return text + "; " + continueListAdvice
 	}
 	return text + refusedAdvice(e.Reason)
 }

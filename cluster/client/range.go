@@ -94,8 +94,12 @@ func keyValueOf(item *kvpb.KeyValue, revision uint64) KeyValue {
 //		fmt.Printf("%s = %s\n", item.Key, item.Value)
 //	}
 //
-// If the context has no deadline, Config.Timeout bounds the wait for each page. If the revision is
-// compacted during the list, the error is ErrCompacted.
+// If the context has no deadline, Config.Timeout bounds the wait for each page.
+//
+// The list survives the compaction of its revision if the keys that remain are unchanged, so the
+// loop may rewrite the keys that it has received. Otherwise the error is ErrCompacted. So it is if
+// List must open a new stream after the compaction: when its node has failed, or when the loop has
+// spent more than 10 s on one page of up to 256 KiB.
 func (c *Client) List(ctx context.Context, prefix []byte, options ...RangeOption) iter.Seq2[KeyValue, error] {
 	return func(yield func(KeyValue, error) bool) {
 		l := &pager{client: c, cancel: func() {}}
@@ -152,6 +156,9 @@ func (l *pager) next(ctx context.Context) (Page, error) {
 		r = l.open(ctx, attempt, n, req)
 	}
 	if err := l.client.run(ctx, "list", req); err != nil {
+		if refused, ok := errors.AsType[*RefusedError](err); ok {
+			refused.listBegun = l.begun
+		}
 		return Page{}, err
 	}
 	return l.advance(r), nil

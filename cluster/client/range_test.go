@@ -147,7 +147,7 @@ func TestAListThatIsOvertaken(t *testing.T) {
 	require.ErrorAs(t, last, &refused)
 	require.EqualValues(t, 13, refused.OldestRevision)
 	require.Equal(t, policy.ReasonCompacted, refused.Reason)
-	require.ErrorContains(t, last, "read again from the start")
+	require.ErrorContains(t, last, "continue after the last key at the newest revision")
 }
 
 func TestAListEndsWithItsContext(t *testing.T) {

@@ -103,8 +103,3 @@ type itemSorter struct {
 func (b itemSorter) Len() int           { return len(b.items) }
 func (b itemSorter) Less(i, j int) bool { return b.compare(&b.items[i], &b.items[j]) < 0 }
 func (b itemSorter) Swap(i, j int)      { b.items[i], b.items[j] = b.items[j], b.items[i] }
-
-// nextKey returns the smallest key after the last item, where a scan continues.
-func nextKey(items []kv.KeyValue) []byte {
-	return append(slices.Clip(items[len(items)-1].Key), 0)
-}

@@ -105,7 +105,9 @@ func (s *service) countKeysAbove(r *kv.Range, bound int) (int, error) {
 	if len(r.End) == 0 || r.CountOnly || r.Limit > 0 && r.Limit <= bound {
 		return 0, nil
 	}
-	counted, err := s.node.Range(&kv.Range{Key: r.Key, End: r.End, Revision: r.Revision, CountOnly: true})
+	counting := *r
+	counting.CountOnly = true
+	counted, err := s.node.Range(&counting)
 	keys := int(counted.Count)
 	if r.Limit > 0 {
 		keys = min(keys, r.Limit)
@@ -160,9 +162,7 @@ func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.Ran
 	}
 	// A read of the newest revision must not fail as compacted.
 	for range deferTriesMax {
-		fixed := r
-		fixed.Revision = cmp.Or(r.Revision, s.node.Machine().Revision())
-		result, deferred, err := s.deferKeys(ctx, fixed, asRange)
+		result, deferred, err := s.deferKeys(ctx, r, asRange)
 		if r.Revision != 0 || reasonOf(err) != outcome.ReasonCompacted {
 			return result, deferred, err
 		}
@@ -239,10 +239,10 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 	if err := s.checkRevision(q.Revision); err != nil {
 		return err
 	}
-	rest := rangeOf(q)
+	cursor := kv.NewRangeCursor(rangeOf(q))
 	limits := s.node.Machine().Limits()
-	// Without a history, any write between two messages would make the revision unreadable, so all
-	// keys are read at once. So they are for a sort target, which applies even without an order.
+	// Without a history, any write to one of the remaining keys would fail the stream, so all keys
+	// are read at once. So they are for a sort target, which applies even without an order.
 	inParts := limits.HistoryBytes > 0 && limits.HistoryMillis > 0 && q.SortTarget == pb.RangeRequest_KEY
 	last, keysMax := Page{streamed: true}, s.knobs.EtcdStreamKeys.Or(streamKeysMax)
 	read := func(r kv.Range) (kv.RangeResult, error) {
@@ -252,20 +252,20 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 		read = node.PartReader(ctx)
 	}
 	for {
-		part := rest
-		if inParts && (part.Limit == 0 || part.Limit > keysMax) {
-			part.Limit = keysMax
+		part := cursor.Rest()
+		if inParts {
+			part = s.nextPart(&cursor)
 		}
 		result, err := read(part)
 		if err != nil {
 			return err
 		}
 		invariant.Assert(!inParts || len(result.Items) <= keysMax, "%d keys fit into one part", len(result.Items))
+		cursor.Advance(&result)
 		if last.header == nil {
-			last.header, last.count, rest.Revision = s.readHeader(q, &result), result.Count, result.Revision
+			last.header, last.count = s.readHeader(q, &result), result.Count
 		}
-		complete := !result.More || len(result.Items) == rest.Limit
-		page := pageOf(q, &result)
+		page, complete := pageOf(q, &result), cursor.Done()
 		for items := page.items; complete || len(items) > 0; {
 			n := messageLength(items, s.knobs.EtcdStreamBytes.Or(streamBytesMax))
 			if complete && n == len(items) {
@@ -280,7 +280,6 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 			}
 			items = items[n:]
 		}
-		rest.Key, rest.Limit = nextKey(result.Items), max(0, rest.Limit-len(result.Items))
 	}
 }
 
@@ -300,12 +299,12 @@ func messageLength(items []kv.KeyValue, bytesMax int) int {
 // scan calls visit for each key of a range until it returns false, and reads the keys in parts.
 // Here r.Revision 0 means the empty store, not the newest revision.
 func (s *service) scan(ctx context.Context, r kv.Range, visit func(*kv.KeyValue) bool) error {
-	r.Limit = s.knobs.EtcdStreamKeys.Or(streamKeysMax)
-	for r.Revision > 0 {
+	for cursor := kv.NewRangeCursor(r); r.Revision > 0 && !cursor.Done(); {
 		if err := ctx.Err(); err != nil {
 			return status.FromContextError(err).Err()
 		}
-		part, err := s.node.Range(&r)
+		next := s.nextPart(&cursor)
+		part, err := s.node.Range(&next)
 		if err != nil {
 			return err
 		}
@@ -314,10 +313,14 @@ func (s *service) scan(ctx context.Context, r kv.Range, visit func(*kv.KeyValue)
 				return nil
 			}
 		}
-		if !part.More {
-			break
-		}
-		r.Key = nextKey(part.Items)
+		cursor.Advance(&part)
 	}
 	return nil
+}
+
+// nextPart returns the range of a cursor's next keys, of which there are at most streamKeysMax.
+func (s *service) nextPart(cursor *kv.RangeCursor) kv.Range {
+	r, keysMax := cursor.Rest(), s.knobs.EtcdStreamKeys.Or(streamKeysMax)
+	r.Limit = min(cmp.Or(r.Limit, keysMax), keysMax)
+	return r
 }

@@ -1,7 +1,6 @@
 package etcd
 
 import (
-	"bytes"
 	"context"
 	"slices"
 
@@ -18,7 +17,8 @@ import (
 // A response may be as large as the store, and a transaction's many times as large. So a large one
 // is sent in parts, and copies no value before it is written. If even the list of its keys is too
 // long, or its values too large, the keys are deferred: the handler only measures them, and each
-// part reads its keys again from the history when it is written.
+// part reads its keys again when it is written. After a compaction, that succeeds only if the keys
+// of that part are unchanged; see kv.RangeCursor.
 
 // partsNode is a Node whose server can send a *parts.Response.
 type partsNode interface {
@@ -106,8 +106,8 @@ func asPrevious(items []kv.KeyValue) any {
 	return &pb.DeleteRangeResponse{PrevKvs: keyValues(items)}
 }
 
-// canDefer reports whether keys can be read again later. Without a history, any write would make
-// their revision unreadable.
+// canDefer reports whether keys can be read again later. Without a history, any write to one of
+// them would fail the response.
 func (s *service) canDefer() bool {
 	limits := s.node.Machine().Limits()
 	return s.heldKeysMax > 0 && limits.HistoryBytes > 0 && limits.HistoryMillis > 0
@@ -135,8 +135,7 @@ func isInStoreOrder(q *pb.RangeRequest) bool {
 		(q.SortOrder != pb.RangeRequest_DESCEND || rangeOf(q).Reverse)
 }
 
-// deferKeys measures a range, whose revision must be set. The result has no items. message is as
-// for keyParts.
+// deferKeys measures a range. The result has no items. message is as for keyParts.
 func (s *service) deferKeys(
 	ctx context.Context, r kv.Range, message func([]kv.KeyValue) any,
 ) (result kv.RangeResult, d *deferredKeys, _ error) {
@@ -148,35 +147,26 @@ func (s *service) deferKeys(
 		return found, err
 	}
 	d, r.BytesMax = new(deferredKeys), largePartBytesMax
-	for left := r.Limit; ; {
+	for cursor := kv.NewRangeCursor(r); !cursor.Done(); {
 		if err := ctx.Err(); err != nil {
 			return result, nil, status.FromContextError(err).Err()
 		}
-		if r.Limit = s.knobs.EtcdStreamKeys.Or(streamKeysMax); left > 0 {
-			r.Limit = min(left, r.Limit)
+		found, err := read(s.nextPart(&cursor))
+		if err != nil {
+			return result, nil, err
 		}
-		found, err := read(r)
-		if len(d.parts) == 0 {
-			result.Revision, result.Count = found.Revision, found.Count
+		same := cursor.Advance(&found)
+		result = kv.RangeResult{Revision: found.Revision, Count: found.Count, More: found.More}
+		if len(found.Items) == 0 {
+			break
 		}
-		if result.More = found.More; err != nil || len(found.Items) == 0 {
-			return result, d, err
-		}
-		same := r
 		d.valueBytes += ValueBytes(&Page{items: found.Items})
 		d.parts = append(d.parts, parts.Part{Size: keysSize(found.Items), Load: func() (any, error) {
 			again, err := read(same)
 			return message(again.Items), err
 		}})
-		if left -= len(found.Items); !found.More || left == 0 {
-			return result, d, nil
-		}
-		if r.Reverse {
-			r.End = bytes.Clone(found.Items[len(found.Items)-1].Key)
-		} else {
-			r.Key = nextKey(found.Items)
-		}
 	}
+	return result, d, nil
 }
 
 // addKeys adds the keys of a page, or the deferred ones if there are any, to a response. It returns

@@ -327,7 +327,7 @@ func TestAListThatBreaksIsNotComplete(t *testing.T) {
 	r, err := http.Get("http://" + g.http + "/keys?consistency=stale")
 	require.NoError(t, err)
 	defer r.Body.Close()
-	g.node.write("k", "v")
+	g.node.write(fmt.Sprintf("k%06d", 3*service.ListPartKeys-1), "v")
 	_, err = io.Copy(io.Discard, r.Body)
 	require.ErrorIs(t, err, io.ErrUnexpectedEOF)
 }

@@ -96,13 +96,12 @@ func TestASmallPageDoesNotWaitForLargeOnes(t *testing.T) {
 // The history is empty after a compaction, but it keeps the list's revision readable.
 func TestAListAfterACompactionIsReadInParts(t *testing.T) {
 	own, _ := startWithKeys(t, 100, 100_000)
-	compact := func() { own.node.apply(&kv.Command{Kind: kv.Compact, Revision: own.node.machine.Revision()}) }
-	compact()
+	own.node.compact()
 	list := own.NewList(kv.Range{Key: []byte("k"), End: []byte("l")}, &admission.Hold{Quota: own.Calls}, noPins{})
 	page, last, f := list.Next()
 	require.Nil(t, f)
-	own.node.write("other", "v")
-	compact()
+	own.node.write("k/00099", "v") // so that the list returns only what it holds
+	own.node.compact()
 	held, counted := 0, own.Calls.Usage().Bytes
 	for ; f == nil && !last; page, last, f = list.Next() {
 		held += len(page.Items) * 100_000

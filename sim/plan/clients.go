@@ -276,6 +276,8 @@ type Etcd struct {
 	Writes bool `yaml:"writes,omitempty"`
 	Txns   bool `yaml:"txns,omitempty"`
 	Leases bool `yaml:"leases,omitempty"`
+	// SlowReads adds reads between whose parts the client changes keys and compacts.
+	SlowReads bool `yaml:"slow_reads,omitempty"`
 	// Locks adds the Lock and the Election service.
 	Locks bool `yaml:"locks,omitempty"`
 	// Admin adds the Maintenance, Cluster and Auth services. The plan's member changes and leader

@@ -184,6 +184,7 @@ func (d *generator) drawEtcdClients() {
 	if k := &d.p.Node.Knobs; d.p.Profile != "production" && s.Below(2) == 0 {
 		// These limits matter only here, so drawKnobs alone would lower them too rarely.
 		k.EtcdStreamKeys, k.EtcdUnreservedKeys, k.EtcdFragmentBytes = 2, 2, 200
+		e.SlowReads = d.fork("slow reads").Below(2) == 0
 		if e.Txns {
 			k.TxnReadBytes = 256
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -29,6 +30,8 @@ type Call struct {
 	// Disturbed is set if the node has failed the handler for a reason other than the request, such
 	// as an election. The call may then fail with any error that does not blame the request.
 	Disturbed bool
+
+	streamed []*mvccpb.KeyValue // what a RangeStream has sent before it failed
 
 	start struct {
 		revision, compacted int64
@@ -58,7 +61,8 @@ func (c *Call) Check(request, response any, err error) (wrong string) {
 		return wrong
 	}
 	if err != nil {
-		response = nil
+		partial, _ := response.(*pb.RangeResponse)
+		c.streamed, response = partial.GetKvs(), nil
 	}
 	switch q := request.(type) {
 	case *pb.RangeRequest, StreamedRange, *pb.PutRequest, *pb.DeleteRangeRequest, *pb.TxnRequest:

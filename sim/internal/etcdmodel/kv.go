@@ -92,9 +92,12 @@ func (e *evaluation) execute(request any) proto.Message {
 	e.written = map[string]*mvccpb.KeyValue{}
 	switch q := request.(type) {
 	case StreamedRange:
-		r := e.execute(q.RangeRequest)
-		// A compaction may overtake the stream.
-		e.add(rpctypes.ErrGRPCCompacted, q.Revision <= 0 && e.Compacted() > e.base, false)
+		if len(e.streamed) == 0 {
+			return e.execute(q.RangeRequest)
+		}
+		r := e.read(q.RangeRequest)
+		isCompacted := e.Compacted() > cmp.Or(max(q.Revision, 0), e.base)
+		e.add(rpctypes.ErrGRPCCompacted, isCompacted && e.restHasChanged(r.Kvs), false)
 		return r
 	case *pb.RangeRequest:
 		if q.Revision > 0 {
@@ -117,6 +120,17 @@ func (e *evaluation) execute(request any) proto.Message {
 		e.permitted = append([]error{rpctypes.ErrGRPCCompacted, rpctypes.ErrGRPCFutureRev}, e.permitted...)
 	}
 	return r
+}
+
+// restHasChanged reports whether a failed stream has sent the first keys of all without a gap, and
+// one of the others was changed or deleted since. Only then may a compaction fail the stream.
+func (e *evaluation) restHasChanged(all []*mvccpb.KeyValue) bool {
+	sent := min(len(e.streamed), len(all))
+	equal := func(a, b *mvccpb.KeyValue) bool { return proto.Equal(a, b) }
+	changed := func(k *mvccpb.KeyValue) bool {
+		return e.Get(string(k.Key), e.Revision()).GetModRevision() != k.ModRevision
+	}
+	return slices.EqualFunc(e.streamed, all[:sent], equal) && slices.ContainsFunc(all[sent:], changed)
 }
 
 // header has the revision that the next operation sees, which the first change increases.

@@ -23,6 +23,7 @@ type encoder struct {
 	// flush takes the contents of b, and returns false to end the encoding. If it is nil, b grows.
 	flush      func([]byte) bool
 	failed     bool
+	loadError  error // set if the encoding failed because a part could not be loaded
 	needsComma bool
 	lists      map[proto.Message]parts.List // of a response in parts
 }
@@ -79,9 +80,11 @@ func (e *encoder) listInParts(f protoreflect.FieldDescriptor, all []parts.Part) 
 	e.open('[')
 	for i := 0; i < len(all) && !e.failed; i++ {
 		loaded, err := all[i].Load()
-		if e.failed = err != nil; !e.failed {
-			e.elements(f, reflectOn(loaded).Get(f).List())
+		if err != nil {
+			e.failed, e.loadError = true, err
+			break
 		}
+		e.elements(f, reflectOn(loaded).Get(f).List())
 	}
 	e.close(']')
 }

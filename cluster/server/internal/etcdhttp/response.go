@@ -19,6 +19,11 @@ import (
 // errNotSent ends a call whose client is gone or evicted.
 var errNotSent = status.Error(codes.Canceled, "the client does not read the response")
 
+// cutResponseLine ends a response whose rest can't be read. It is not JSON, so that no parser takes
+// the response for complete.
+const cutResponseLine = "\nerror: the request succeeded, but the rest of its response is no longer readable; " +
+	"read the keys again, in pages if there are many\n"
+
 // Send implements grpcapi.GatewayMessages.
 func (x *exchange) Send(ctx context.Context, message any, size int) (err error) {
 	x.mu.Lock()
@@ -107,6 +112,10 @@ func (x *exchange) sendResponse(ctx context.Context, message any, size int) erro
 	}
 	if e.response(message); x.route.sendsStream {
 		e.b = append(e.b, "}\n"...)
+	}
+	if e.loadError != nil {
+		x.s.LogCutResponse(service.MethodOf(x.route.fullMethod), e.loadError)
+		x.download.WriteChunk(x.w, []byte(cutResponseLine))
 	}
 	if e.failed || !e.flush(e.b) || x.route.sendsStream && http.NewResponseController(x.w).Flush() != nil {
 		return errNotSent

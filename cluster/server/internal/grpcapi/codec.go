@@ -1,6 +1,7 @@
 package grpcapi
 
 import (
+	"sync"
 	"sync/atomic"
 
 	"github.com/lockstepdb/lockstep/internal/lib/parts"
@@ -72,8 +73,16 @@ func encodedSize(message any, o protobuf.MarshalOptions) int {
 func (c *callState) encodeLazily(r *parts.Response) mem.BufferSlice {
 	all, _ := r.Encoding()
 	encoded := make(mem.BufferSlice, len(all))
+	var once sync.Once // gRPC may read further parts before it notices the closed connection
+	cut := func(err error) {
+		once.Do(func() {
+			c.s.Metrics.ConnectionsCut.Inc()
+			c.s.LogCutResponse(c.method, err)
+			c.conn.client.Close()
+		})
+	}
 	for i, part := range all {
-		b := &lazyBuffer{part: part, call: c}
+		b := &lazyBuffer{part: part, cut: cut}
 		b.references.Store(1)
 		encoded[i] = b
 	}
@@ -85,7 +94,7 @@ func (c *callState) encodeLazily(r *parts.Response) mem.BufferSlice {
 type lazyBuffer struct {
 	mem.Buffer // nil until gRPC reads it, which one goroutine does
 	part       parts.Part
-	call       *callState
+	cut        func(error) // closes the connection
 	references atomic.Int32
 }
 
@@ -105,8 +114,7 @@ func (b *lazyBuffer) ReadOnlyData() []byte {
 	} else {
 		// The message's length was sent, and a buffer can't fail. A reset would come too late to
 		// keep the filling from the client.
-		b.call.s.Metrics.ConnectionsCut.Inc()
-		b.call.conn.client.Close()
+		b.cut(err)
 		b.Buffer = make(mem.SliceBuffer, b.part.Size)
 	}
 	return b.Buffer.ReadOnlyData()

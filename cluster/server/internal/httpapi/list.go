@@ -125,8 +125,7 @@ func (x *exchange) writePages(l *listReader, q *rangeQuery, values url.Values, p
 		}
 		var f *service.Failure
 		if page, last, f = l.nextPage(0); f != nil {
-			x.s.Metrics.CountFailure(f)
-			panic(http.ErrAbortHandler)
+			x.abortList(f)
 		}
 		b = make([]byte, 0, l.pageBytes)
 	}
@@ -140,6 +139,16 @@ func (x *exchange) writePages(l *listReader, q *rangeQuery, values url.Values, p
 	}
 	b = append(b, "}\n"...)
 	x.send(b)
+}
+
+// abortList ends a list that has begun, and breaks its connection. The last line has the error. It
+// is not JSON, so that no parser takes the list for complete.
+func (x *exchange) abortList(f *service.Failure) {
+	x.s.Metrics.CountFailure(f)
+	if x.send(fmt.Appendf(nil, "\nerror: %s: %s\n", f.Title, x.s.FailureDetail(f))) {
+		_ = http.NewResponseController(x.w).Flush() // the response has failed anyway
+	}
+	panic(http.ErrAbortHandler)
 }
 
 // listReader reads the pages of a list, and reserves memory for them.

@@ -18,6 +18,7 @@ type KeyReader struct {
 	hold    *admission.Hold
 	budget  Pinner
 	timeout time.Duration
+	begun   bool // a part was read, so the response has begun
 }
 
 // Pinner is a call's access to the budget for responses; see admission.Claim.
@@ -47,8 +48,9 @@ const (
 // retains those that the store replaces or moves meanwhile.
 func resultBytes(keys, dataBytes int) int64 { return int64(keys*KeyBytes + dataBytes) }
 
-// ReadPart reads the first keys of r for a response of several messages. The previous part must
-// have been sent. Large parts are cheaper, since each has to undo the writes since r's revision.
+// ReadPart reads the first keys of r, the rest of a kv.RangeCursor, for a response of several
+// messages. The previous part must have been sent. Large parts are cheaper, since each has to undo
+// the writes since r's revision.
 func (k *KeyReader) ReadPart(r kv.Range) (kv.RangeResult, *Failure) {
 	k.budget.Unpin()
 	r.Limit = min(cmp.Or(r.Limit, ListPartKeys), ListPartKeys)
@@ -57,8 +59,16 @@ func (k *KeyReader) ReadPart(r kv.Range) (kv.RangeResult, *Failure) {
 		r.Limit, r.BytesMax = min(r.Limit, smallPartKeys), smallPartBytes
 	}
 	result, f := k.Read(r)
-	k.timeout = 0 // a response that has begun is not refused
+	if k.begun {
+		return result, k.s.failBegunList(r.Revision, f)
+	}
+	k.begin()
 	return result, f
+}
+
+// begin records that the response has begun. It is then no longer refused for a wait for memory.
+func (k *KeyReader) begin() {
+	k.begun, k.timeout = true, 0
 }
 
 // Read reads a range whose Limit and BytesMax are set.
@@ -114,6 +124,8 @@ func (k *KeyReader) keysMax(r *kv.Range) (int, *Failure) {
 	case r.Limit <= ListPartKeys && k.hold.CoverIfSpare(resultBytes(r.Limit, r.BytesMax)):
 		return r.Limit, nil
 	}
-	counted, f := k.s.ReadRange(&kv.Range{Key: r.Key, End: r.End, Revision: r.Revision, CountOnly: true})
+	counting := *r
+	counting.CountOnly = true
+	counted, f := k.s.ReadRange(&counting)
 	return min(int(counted.Count), r.Limit, r.BytesMax), f // a key has at least one byte
 }

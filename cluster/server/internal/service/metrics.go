@@ -70,7 +70,8 @@ func NewMetrics(r prometheus.Registerer) (*Metrics, error) {
 		ConnectionsRefused: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "lockstep_connections_refused_total",
 			Help: "Connections closed because too many were open."}, []string{"listener"}),
 		ConnectionsCut: prometheus.NewCounter(prometheus.CounterOpts{Name: "lockstep_connections_cut_total",
-			Help: "gRPC connections closed because the client did not even read the reset of a stream."}),
+			Help: "gRPC connections closed because the client did not even read the reset of a stream, " +
+				"or because the rest of a large response of etcd's API was no longer readable."}),
 		listedKeys: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "lockstep_range_keys_total", Help: "Keys read by ranges and lists.",
 		}),

@@ -15,6 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/spf13/cobra"
 )
 
@@ -246,6 +247,9 @@ func (l *listFlags) listWithResume(ctx context.Context, c *cobra.Command, cl *cl
 			if failed == nil {
 				return
 			}
+			if count > 0 && errors.Is(failed, client.ErrCompacted) {
+				failed = l.compactedError(c, &last)
+			}
 			if count == 0 || !cli.ShouldRetry(ctx, c, failed) {
 				yield(client.KeyValue{}, failed)
 				return
@@ -259,4 +263,15 @@ func (l *listFlags) listWithResume(ctx context.Context, c *cobra.Command, cl *cl
 				client.Limit(l.limit-count))
 		}
 	}
+}
+
+// compactedError returns the error for a list whose revision was compacted after the key last.
+func (l *listFlags) compactedError(c *cobra.Command, last *client.KeyValue) error {
+	bound := "--from, which prints that key again"
+	if l.reverse {
+		bound = "--to"
+	}
+	hint := "to continue at the newest revision, pass the last key to " + bound
+	return exit.New(exit.Failure, hint, "revision %d was compacted after the key %s",
+		last.Revision, bytesFormatter(c)(last.Key))
 }

@@ -1,0 +1,76 @@
+package kv
+
+import (
+	"cmp"
+	"errors"
+)
+
+// continueRange reads a part of a RangeCursor other than the first. If the cursor's revision is
+// compacted, it reads a later revision at which the remaining keys are unchanged.
+func (m *Machine) continueRange(r *Range) (RangeResult, error) {
+	if r.CountOnly {
+		return RangeResult{Revision: r.Revision, Count: r.cursor.keys}, nil
+	}
+	result, err := m.readView(cmp.Or(r.cursor.verifiedRevision, r.Revision), func(v *view, at uint64) RangeResult {
+		return m.readUnchanged(v, r, at)
+	})
+	if _, isCompacted := errors.AsType[*CompactedError](err); !isCompacted {
+		return result, err
+	}
+	for try := 0; err != nil && try < rangeTriesMax; try++ {
+		// One view serves both passes. Without a history, the next write compacts its revision.
+		result, err = m.readView(0, func(v *view, newest uint64) RangeResult {
+			if m.nthUnchanged(v, r, newest, r.Revision, r.cursor.keys) == nil {
+				return RangeResult{}
+			}
+			return m.readUnchanged(v, r, newest)
+		})
+	}
+	if len(result.Items) == 0 {
+		return RangeResult{}, &CompactedError{Requested: r.Revision, Oldest: m.Compacted()}
+	}
+	return result, nil
+}
+
+// readUnchanged returns the result of r, but reads it at the revision at, where all keys of r are
+// unchanged. It skips the keys that were created after r.Revision.
+func (m *Machine) readUnchanged(v *view, r *Range, at uint64) RangeResult {
+	var c scan
+	work, keys := unlimited(), r.cursor.keys
+	c.begin(v, r, at, &work)
+	c.modRevisionMax = r.Revision
+	// The scan relies on its limit to stop at the end of the range.
+	c.request.Limit = min(cmp.Or(r.Limit, int(keys)), int(keys))
+	c.run(&m.store, &work)
+	items := c.result.Items
+	return RangeResult{
+		Revision: r.Revision, Items: items, Count: keys, More: uint64(len(items)) < keys,
+		cursor: cursorResult{verifiedRevision: at},
+	}
+}
+
+// countedKeysMax is how many keys nthUnchanged holds at a time.
+const countedKeysMax = 128
+
+// nthUnchanged counts the keys that are within the bounds of r at the revision at, and that were not
+// written after the revision since. It returns the n-th in r's direction, or nil if there are fewer.
+func (m *Machine) nthUnchanged(v *view, r *Range, at, since, n uint64) []byte {
+	var c scan
+	work := unlimited()
+	c.begin(v, &Range{Key: r.Key, End: r.End, Reverse: r.Reverse, Limit: countedKeysMax}, at, &work)
+	c.run(&m.store, &work)
+	for left := int(c.result.Count); len(c.result.Items) > 0; c.collect(&m.store, &work) {
+		for i := range c.result.Items {
+			item := &c.result.Items[i]
+			if item.ModRevision <= since {
+				n--
+			}
+			if n == 0 {
+				return item.Key
+			}
+		}
+		left -= len(c.result.Items)
+		c.result.Items, c.itemsMax = c.result.Items[:0], min(left, countedKeysMax)
+	}
+	return nil
+}
