@@ -14,8 +14,8 @@ func (m *Machine) continueRange(r *Range) (RangeResult, error) {
 	result, err := m.readView(cmp.Or(r.cursor.verifiedRevision, r.Revision), func(v *view, at uint64) RangeResult {
 		return m.readUnchanged(v, r, at)
 	})
-	if _, isCompacted := errors.AsType[*CompactedError](err); !isCompacted {
-		return result, err
+	if _, isFuture := errors.AsType[*FutureRevisionError](err); isFuture {
+		return RangeResult{}, err // in an older state, a low mod revision proves nothing
 	}
 	for try := 0; err != nil && try < rangeTriesMax; try++ {
 		// One view serves both passes. Without a history, the next write compacts its revision.
@@ -26,7 +26,7 @@ func (m *Machine) continueRange(r *Range) (RangeResult, error) {
 			return m.readUnchanged(v, r, newest)
 		})
 	}
-	if len(result.Items) == 0 {
+	if len(result.Items) == 0 { // a key has changed, or the writer has overtaken each attempt
 		return RangeResult{}, &CompactedError{Requested: r.Revision, Oldest: m.Compacted()}
 	}
 	return result, nil
@@ -52,8 +52,9 @@ func (m *Machine) readUnchanged(v *view, r *Range, at uint64) RangeResult {
 // countedKeysMax is how many keys nthUnchanged holds at a time.
 const countedKeysMax = 128
 
-// nthUnchanged counts the keys that are within the bounds of r at the revision at, and that were not
-// written after the revision since. It returns the n-th in r's direction, or nil if there are fewer.
+// nthUnchanged counts the keys within the bounds of r that exist at the revision at, and were not
+// written after the revision since. It returns the n-th of them in r's direction, or nil if there
+// are fewer.
 func (m *Machine) nthUnchanged(v *view, r *Range, at, since, n uint64) []byte {
 	var c scan
 	work := unlimited()

@@ -57,6 +57,17 @@ func TestACursorRunsConcurrentlyWithCompactions(t *testing.T) {
 	require.EqualValues(t, keys-100, read.Load())
 }
 
+func TestACursorDoesNotContinueInAnOlderState(t *testing.T) {
+	older, newer := machineWithNumberedKeys(t, 2), machineWithNumberedKeys(t, 2)
+	applyAll(t, newer, put("k0000001", "new"))
+	cursor := NewRangeCursor(Range{Key: []byte("k"), End: []byte("l"), BytesMax: 1})
+	part, err := newer.Range(new(cursor.Rest()))
+	require.NoError(t, err)
+	cursor.Advance(&part)
+	_, err = older.Range(new(cursor.Rest()))
+	require.Equal(t, &FutureRevisionError{Requested: 3, Newest: 2}, err)
+}
+
 // BenchmarkRangeCursor reads a million keys in parts of 4,096. With "compacted", each part has to
 // verify the remaining keys again, which is the worst case.
 func BenchmarkRangeCursor(b *testing.B) {

@@ -45,14 +45,14 @@ func (c *controller) next() {
 			c.list(c.page)
 		case c.held != nil && n < 32:
 			c.useHeldLock()
+		case e.SlowReads && g.OneIn(4):
+			c.readSlowly()
 		case n < 8:
 			c.actAsKubernetes()
 		case n == 8 && g.OneIn(2):
 			c.call("Compact", g.Compaction(), nil)
 		case n < 9:
 			continue
-		case n < 11 && e.SlowReads:
-			c.readSlowly()
 		case n < 14 && e.Reads:
 			c.call("Range", c.widen(g.Range()), nil)
 		case n >= 14 && n < 17 && e.Reads:

@@ -7,7 +7,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
-// A slow read covers up to slowReadKeys keys from slowReadPrefix on.
+// A slow read covers the keys with slowReadPrefix. It begins by writing up to slowReadKeys of them.
 const (
 	slowReadPrefix = etcdPrefix + "list/"
 	slowReadEnd    = etcdPrefix + "list0"
@@ -26,29 +26,35 @@ func (c *controller) readSlowly() {
 		k.method, request = "Range", q
 		q.SortOrder = pb.RangeRequest_SortOrder(c.random.Below(3))
 	}
-	k.betweenParts = func(resume func()) {
-		c.changeKeys(k.server.p, c.random.Below(2), func() {
-			c.callAt(k.server.p, "Compact", &pb.CompactionRequest{Revision: c.history.Revision()}, resume)
-		})
+	k.betweenParts = func(resume func()) { c.writeAndCompact(k.server.p, resume) }
+	fill := new(pb.TxnRequest)
+	for i := range slowReadKeys {
+		if !c.draw.OneIn(4) {
+			put := &pb.PutRequest{Key: slowReadKey(i), Value: c.draw.Value()}
+			fill.Success = append(fill.Success, &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: put}})
+		}
 	}
-	c.changeKeys(c.anyProcess(), slowReadKeys/2, func() {
+	c.callAt(c.anyProcess(), "Txn", fill, func() {
 		if !c.w.healed {
 			c.sendCall(k, request, nil)
 		}
 	})
 }
 
-// changeKeys makes a number of writes to the keys of slow reads, and then calls done.
-func (c *controller) changeKeys(p *process, writes int, done func()) {
-	key := fmt.Append(nil, slowReadPrefix, c.random.Below(slowReadKeys))
-	next := func() { c.changeKeys(p, writes-1, done) }
-	switch {
-	case writes == 0:
-		done()
-	case c.draw.OneIn(3):
-		c.callAt(p, "DeleteRange", &pb.DeleteRangeRequest{Key: key}, next)
-	default:
-		c.callAt(p, "Put", &pb.PutRequest{Key: key, Value: c.draw.Value()}, next)
+func slowReadKey(i int) []byte { return fmt.Append(nil, slowReadPrefix, i) }
+
+// writeAndCompact deletes, overwrites or creates a key of slow reads, compacts all earlier
+// revisions, and then calls done.
+func (c *controller) writeAndCompact(p *process, done func()) {
+	compact := func() { c.callAt(p, "Compact", &pb.CompactionRequest{Revision: c.history.Revision()}, done) }
+	key := slowReadKey(c.random.Below(slowReadKeys))
+	if c.draw.OneIn(2) { // a key between the others, which is often new
+		key = append(key, '+')
+	}
+	if c.draw.OneIn(2) {
+		c.callAt(p, "DeleteRange", &pb.DeleteRangeRequest{Key: key}, compact)
+	} else {
+		c.callAt(p, "Put", &pb.PutRequest{Key: key, Value: c.draw.Value()}, compact)
 	}
 }
 

@@ -35,10 +35,10 @@
 //     keys. Otherwise they may cover 2^24, and it may have 4,096 compares and operations.
 //   - A transaction is refused if it deletes and puts one key, has a negative lease id, or has a
 //     compare with an unknown target or result. If it has two faults, either may be reported.
-//   - A response with more than 512 keys for each MiB of memory-limit is read from the history
-//     while it is sent. If its revision is compacted meanwhile, the node closes the connection. A
-//     transaction that sorts or filters that many keys is refused.
-//   - A RangeStream may finish after its revision is compacted, and always sorts the entire range.
+//   - A response with more than 512 keys for each MiB of memory-limit is read from the store while
+//     it is sent. A transaction that sorts or filters that many keys is refused.
+//   - A RangeStream finishes after its revision is compacted, if the remaining keys are unchanged.
+//     It always sorts the entire range.
 //   - The permission to use a lease is checked before a write is proposed, not when it is applied.
 //   - Hashes differ from etcd's, and the database size excludes the history. Clients cannot raise
 //     alarms. A node without a quorum sends its own state as a snapshot, and logs a warning.
@@ -77,6 +77,7 @@
 //     key when it is cancelled. Campaign fails if its key was deleted while it waited.
 //   - Errors that call for a retry or a login keep their gRPC codes. etcd reports UNKNOWN.
 //
-// If a response's keys are read again for each part, a compaction meanwhile closes the connection,
-// since gRPC can't fail a message that has begun.
+// If a response's keys are read again for each part, a compaction meanwhile closes the connection
+// unless the remaining keys are unchanged, since gRPC can't fail a message that has begun. The
+// previous values of a delete and the events of a large revision always need the history.
 package etcd

@@ -72,8 +72,8 @@ type KVClient interface {
 	// set key to the last key plus a zero byte; with reverse, set range_end to the last key.
 	Range(ctx context.Context, in *RangeRequest, opts ...grpc.CallOption) (*RangeResponse, error)
 	// List reads a range of any size at one revision, as a stream of pages. The result is
-	// complete if the stream ends without an error. If the revision is compacted before the
-	// client has read all pages, the call fails with COMPACTED.
+	// complete if the stream ends without an error. If the revision is compacted meanwhile, the list
+	// continues if the keys that remain are unchanged, and otherwise fails with COMPACTED.
 	List(ctx context.Context, in *RangeRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[RangeResponse], error)
 	// Txn evaluates compares, and applies one of two lists of operations atomically, at one
 	// revision.
@@ -275,8 +275,8 @@ type KVServer interface {
 	// set key to the last key plus a zero byte; with reverse, set range_end to the last key.
 	Range(context.Context, *RangeRequest) (*RangeResponse, error)
 	// List reads a range of any size at one revision, as a stream of pages. The result is
-	// complete if the stream ends without an error. If the revision is compacted before the
-	// client has read all pages, the call fails with COMPACTED.
+	// complete if the stream ends without an error. If the revision is compacted meanwhile, the list
+	// continues if the keys that remain are unchanged, and otherwise fails with COMPACTED.
 	List(*RangeRequest, grpc.ServerStreamingServer[RangeResponse]) error
 	// Txn evaluates compares, and applies one of two lists of operations atomically, at one
 	// revision.

@@ -16,7 +16,7 @@ import (
 type Part struct {
 	Size int // of its encoding
 	// Load returns a proto.Message, a message that encodes itself, or bytes that are encoded. It
-	// may be called once. It fails if it must read from the store's history, and that is compacted.
+	// may be called once. It fails if it must read from the store, which no longer has its data.
 	Load func() (any, error)
 }
 

@@ -111,3 +111,18 @@ func TestAWatchGetsEveryChangeOnce(t *testing.T) {
 	require.NotEmpty(t, check(3, 2, 2), "a duplicate")
 	require.NotEmpty(t, check(3), "progress before the events")
 }
+
+func TestACompactionFailsAStreamOnlyIfARemainingKeyHasChanged(t *testing.T) {
+	r := newRun(t)
+	r.put("a/2", "second")
+	r.put("a/3", "third")
+	r.Begin()
+	q := StreamedRange{&pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte("a0")}}
+	sent := func(key string) *pb.RangeResponse { return &pb.RangeResponse{Kvs: []*mvccpb.KeyValue{r.Get(key, 4)}} }
+	r.put("a/1", "was sent")
+	r.commit(kv.Command{Kind: kv.Compact, Revision: 4})
+	require.Contains(t, r.Check(q, sent("a/1"), rpctypes.ErrGRPCCompacted), "may fail only with []")
+	r.commit(kv.Command{Kind: kv.Delete, Key: []byte("a/3")})
+	require.Empty(t, r.Check(q, sent("a/1"), rpctypes.ErrGRPCCompacted))
+	require.NotEmpty(t, r.Check(q, sent("a/2"), rpctypes.ErrGRPCCompacted), "the stream has a gap")
+}
