@@ -70,8 +70,8 @@ func (c *controller) callAt(p *process, method string, q any, done func()) {
 	c.sendChecked(p, &etcdCall{method: method, requests: []any{q}}, q, receive, check, done)
 }
 
-// awaitReader suspends the handler after a part of its response, until the client wants the next.
-func (k *etcdCall) awaitReader() {
+// pauseBetweenParts suspends the handler of a slow read while its client writes and compacts.
+func (k *etcdCall) pauseBetweenParts() {
 	if k.betweenParts == nil {
 		return
 	}

@@ -37,8 +37,10 @@ type etcdCall struct {
 	onResponse func(any)
 	onReturn   func(error)
 	returned   bool
-	// betweenParts, if set, is called after each part of a response. The handler waits for resume.
+	// betweenParts, if set, is called after each part of a response, and once while a Range measures
+	// its parts. The handler waits for resume.
 	betweenParts func(resume func())
+	storeReads   int // calls of etcd.Node.Range so far
 
 	declared        []keyAccess // the ranges that the access list would check
 	namesKeys       bool        // the request is of a type that declares keys
@@ -136,7 +138,7 @@ func (k *etcdCall) deliver(sent any) (err error) {
 	k.checkKeysSent(response, valueBytes)
 	k.onResponse(response)
 	if k.method == "RangeStream" {
-		k.awaitReader()
+		k.pauseBetweenParts()
 	}
 	return nil
 }
@@ -156,7 +158,7 @@ func (k *etcdCall) decodeParts(r *parts.Response) (proto.Message, error) {
 			encoded = append(encoded, m...)
 		case *etcd.Page:
 			encoded = m.Append(encoded)
-			k.awaitReader()
+			k.pauseBetweenParts()
 		case proto.Message:
 			encoded, _ = proto.MarshalOptions{}.MarshalAppend(encoded, m)
 		}

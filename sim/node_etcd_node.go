@@ -150,6 +150,11 @@ func (s *etcdServer) Propose(ctx context.Context, c *kv.Command, _ int) (cluster
 
 func (s *etcdServer) Range(r *kv.Range) (kv.RangeResult, error) {
 	s.maybeStall()
+	k := s.call
+	k.storeReads++
+	if k.method == "Range" && k.storeReads == 3 { // after its count and its first part
+		k.pauseBetweenParts()
+	}
 	result, err := s.Machine().Range(r)
 	var gone *kv.CompactedError
 	switch {

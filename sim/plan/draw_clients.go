@@ -185,6 +185,9 @@ func (d *generator) drawEtcdClients() {
 		// These limits matter only here, so drawKnobs alone would lower them too rarely.
 		k.EtcdStreamKeys, k.EtcdUnreservedKeys, k.EtcdFragmentBytes = 2, 2, 200
 		e.SlowReads = d.fork("slow reads").Below(2) == 0
+		if e.SlowReads {
+			k.EtcdTxnKeys = 16 // so that the keys of a Range are deferred too
+		}
 		if e.Txns {
 			k.TxnReadBytes = 256
 		}

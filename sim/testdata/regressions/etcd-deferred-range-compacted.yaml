@@ -1,11 +1,11 @@
 # With the bug etcd-deferred-range-compacted of sim/bugs (a range of the newest revision fails as compacted if a compaction comes while its keys are measured)
-# this run fails the check "etcd, under seed 28".
+# this run fails the check "etcd".
 version: 1
-seed: 28
+seed: 1
 profile: standard
 nodes: 1
-safety: 6s
-liveness: 33.3008s
+safety: 1.729s
+liveness: 60s
 node:
   tick: 100ms
   election_ticks: 5
@@ -14,30 +14,25 @@ node:
   snapshot_entries: 1000
   tail_entries: 1000
   segment_bytes: 65536
-  history_bytes: 2000
   knobs:
+    etcd_stream_keys: 2
     etcd_unreserved_keys: 2
-    etcd_txn_keys: 17
+    etcd_txn_keys: 6
 network:
   latency_min: 1ms
   latency_max: 1ms
   ordered: true
 disk:
-  sync_min: 100us
-  sync_max: 40ms
+  sync_min: 1ms
+  sync_max: 1ms
 clients:
   count: 1
   pipeline: 1
   sessions: true
   attempt: 500ms
-  deadline: 6s
-  padding: 500
-  controllers: 4
+  deadline: 2s
+  controllers: 1
 etcd:
-  reads: true
-  writes: true
-  pause: 1s
-  stall_ppm: 100000
+  slow_reads: true
 faults: []
-operations:
-  - {at: 5s, client: 1, do: put, key: k1, number: 1}
+operations: []

@@ -1,166 +1,165 @@
 # With the bug etcd-stream-moves-on of sim/bugs (each message of a RangeStream is read at the newest revision)
-# this run fails the check "etcd, under seed 232".
+# this run fails the check "etcd".
 version: 1
-seed: 232
-profile: etcd
-nodes: 5
-safety: 9.003s
+seed: 54
+profile: standard
+nodes: 3
+spares: 1
+safety: 9.961s
 liveness: 60s
 node:
   tick: 100ms
   election_ticks: 5
-  heartbeat_ticks: 1
-  request_ticks: 20
-  entry_commands: 1
-  inflight: 1
-  pending: 2
+  heartbeat_ticks: 2
+  request_ticks: 50
+  apply_bytes: 300
+  uncommitted_bytes: 500
   read_retry_ticks: 2
   maintain_steps: 4
-  snapshot_entries: 20
-  snapshot_bytes: 500
-  tail_entries: 0
-  segment_bytes: 1024
+  snapshot_entries: 5
+  tail_entries: 1
+  segment_bytes: 16384
+  sessions_max: 8
+  lease_reads: true
+  history_bytes: 2000
+  avoid_slow_nodes: true
+  history_time: 2s
   founding_version: 4
   history_spare_bytes: 10000
-  memory_bytes: 1073741824
-  rebuild_deletes: 4
+  memory_bytes: 4000
   knobs:
-    lease_end_keys: 2
-    request_keys_expired: 1
-    history_segments: 4
-    snapshot_chunk_bytes: 256
-    txn_compare_keys: 5
-    free_block_cells: 8
-    catch_up_keys: 1
-    key_versions: 2
-    defrag_gain_bytes: 1
-    defrag_shrink_factor: 1
-    defrag_stable_calls: 1
-    lease_part_keys: 2
-    preview_leases: 1
-    entry_work: 11441
-    disk_low_history_bytes: 64
-    ready_lag_entries: 4
-    tail_entries: 4
-    tail_bytes: 60738
-    step_events: 2
-    forward_bytes: 1979
-    accepted_calls: 3
-    hub_step_changes: 5
-    etcd_stream_keys: 1
-    etcd_stream_bytes: 1
+    etcd_stream_keys: 2
     etcd_unreserved_keys: 2
-    etcd_compared_keys: 2
-    etcd_renewals: 1
-    etcd_fragment_bytes: 118
-    log_write_bytes: 76
-    log_read_bytes: 194
-    log_span_bytes: 2
-    snapshot_sync_bytes: 1024
+    etcd_fragment_bytes: 200
 network:
-  latency_min: 500us
+  latency_min: 50us
   latency_max: 20ms
-  loss_ppm: 20000
-  duplicate_ppm: 1000
-  ordered: true
 disk:
   sync_min: 100us
-  sync_max: 40ms
+  sync_max: 2ms
+peers:
+  found: true
 clients:
-  count: 8
-  pipeline: 2
-  sessions: false
+  count: 3
+  pipeline: 4
+  sessions: true
   attempt: 500ms
   deadline: 3s
-  padding_every: 3
   forward: true
+  holders: 3
+  holder_failures: true
+  ttl_keys: true
   controllers: 4
-  etcd_watchers: 1
+  etcd_watchers: 2
 etcd:
   reads: true
-  leases: true
+  writes: true
+  slow_reads: true
   locks: true
-  pause: 2s
+  pause: 4s
   stall_ppm: 100000
+silence: true
 faults:
-  - {at: 0s, for: 10s, do: cancel, ppm: 125000}
-  - {at: 0s, for: 10s, do: break-forward, ppm: 62500}
-  - {at: 771.107ms, when: hands-over, for: 276.56ms, do: crash-all}
-  - {at: 1.32506s, for: 1.246066s, do: flap, node: follower, period: 1.876662s}
-  - {at: 1.36332s, for: 33.747ms, do: one-way, node: rising}
-  - {at: 1.400864s, for: 1.25711s, do: one-way, node: "2"}
-  - {at: 3.57745s, for: 189.932ms, do: rot, node: any, part: end}
-  - {at: 3.990176s, for: 41.654ms, do: slow, node: leader, latency: 258.256ms}
-  - {at: 4.53079s, for: 1.702374s, do: disk-slow, node: "4", latency: 1.569447s}
-  - {at: 4.611101s, for: 1.202374s, do: partition, groups: [[3, 4], [1, 2, 5]]}
-  - {at: 6.722388s, for: 24.297ms, do: freeze, node: any}
-  - {at: 6.903869s, for: 203.886ms, do: one-way, node: follower}
-  - {at: 7.653565s, for: 2.584156s, do: swap-disks, node: "5", part: log}
+  - {at: 3.726896s, for: 1.281823s, do: isolate, node: leader}
+  - {at: 7.181058s, for: 62.485ms, do: crash, node: rising}
 operations:
-  - {at: 701.766ms, client: 5, do: get-at, key: k1, node: 5, number: 38}
-  - {at: 2.151818s, client: 8, do: txn, key: k1, number: 69}
-  - {at: 2.520541s, client: 6, do: swap, key: k1, number: 72}
-  - {at: 2.902102s, client: 6, do: swap, key: k1, number: 45}
-  - {at: 2.902197s, client: 5, do: put-if-absent, key: k2, number: 51}
-  - {at: 2.902476s, client: 4, do: put-if-absent, key: k1, number: 86}
-  - {at: 2.902539s, client: 1, do: txn, key: k1, number: 2}
-  - {at: 2.956852s, client: 2, do: list, key: k1, number: 87}
-  - {at: 3.001041s, client: 5, do: list, key: k1, number: 46}
-  - {at: 4.000289s, client: 6, do: transfer, node: 5, number: 91}
-  - {at: 4.025805s, client: 1, do: transfer, node: 4, number: 92}
-  - {at: 4.324816s, client: 5, do: swap, key: k1, target: leader, number: 79}
-  - {at: 4.356972s, client: 4, do: put, key: k2, target: leader, number: 40}
-  - {at: 4.375946s, client: 5, do: delete, key: k1, target: leader, number: 42}
-  - {at: 4.4288s, client: 1, do: put-if-absent, key: k1, target: leader, number: 85}
-  - {at: 4.445509s, client: 7, do: get-at, key: k2, target: deposed, number: 71}
-  - {at: 4.474221s, client: 2, do: get-at, key: k1, target: leader, number: 18}
-  - {at: 4.490195s, client: 2, do: get-at, key: k2, target: deposed, number: 16}
-  - {at: 4.503841s, client: 6, do: get-at, key: k1, target: deposed, number: 65}
-  - {at: 4.506441s, client: 2, do: get-at, key: k1, target: deposed, number: 28}
-  - {at: 4.568578s, client: 4, do: get-at, key: k1, target: deposed, number: 81}
-  - {at: 4.575321s, client: 4, do: get-at, key: k1, target: leader, number: 41}
-  - {at: 4.638397s, client: 5, do: delete-swap, key: k2, number: 30}
-  - {at: 4.649444s, client: 1, do: list, key: k1, number: 75}
-  - {at: 4.677301s, client: 4, do: get-at, key: k1, target: deposed, number: 44}
-  - {at: 4.748486s, client: 5, do: put-if-absent, key: k2, number: 11}
-  - {at: 4.771889s, client: 5, do: delete-swap, key: k1, number: 20}
-  - {at: 4.783455s, client: 1, do: delete, key: k1, target: leader, number: 1}
-  - {at: 4.785647s, client: 6, do: txn, key: k1, target: leader, number: 78}
-  - {at: 4.785721s, client: 2, do: put-if-absent, key: k1, number: 73}
-  - {at: 4.786669s, client: 5, do: get-at, key: k1, target: deposed, number: 64}
-  - {at: 4.790694s, client: 2, do: get-at, key: k1, node: 2, number: 74}
-  - {at: 4.800684s, client: 3, do: put, key: k1, number: 76}
-  - {at: 4.80552s, client: 4, do: delete, key: k1, target: leader, number: 70}
-  - {at: 4.809228s, client: 7, do: get-at, key: k1, target: leader, number: 48}
-  - {at: 4.82649s, client: 2, do: delete-swap, key: k2, number: 33}
-  - {at: 4.848416s, client: 1, do: put-if-absent, key: k1, target: leader, number: 56}
-  - {at: 4.84868s, client: 6, do: get, key: k1, number: 77}
-  - {at: 4.849131s, client: 8, do: get-at, key: k2, target: deposed, number: 12}
-  - {at: 4.861307s, client: 7, do: txn, key: k1, target: leader, number: 7}
-  - {at: 4.883739s, client: 7, do: delete-swap, key: k1, number: 80}
-  - {at: 4.918509s, client: 4, do: txn, key: k1, target: leader, number: 27}
-  - {at: 4.920554s, client: 4, do: get-at, key: k1, target: leader, number: 88}
-  - {at: 4.954205s, client: 1, do: list, key: k1, number: 8}
-  - {at: 4.96525s, client: 8, do: list, key: k1, number: 5}
-  - {at: 4.994236s, client: 2, do: put-if-absent, key: k1, target: leader, number: 9}
-  - {at: 4.998598s, client: 5, do: put-if-absent, key: k2, number: 43}
-  - {at: 5.006001s, client: 1, do: txn, key: k2, number: 58}
-  - {at: 5.012309s, client: 4, do: get-at, key: k1, target: deposed, number: 52}
-  - {at: 5.01569s, client: 1, do: delete-swap, key: k1, target: leader, number: 25}
-  - {at: 5.023793s, client: 5, do: list, key: k1, number: 19}
-  - {at: 5.039604s, client: 3, do: list, key: k1, number: 10}
-  - {at: 5.061243s, client: 4, do: txn, key: k2, target: leader, number: 24}
-  - {at: 5.092692s, client: 2, do: get-at, key: k2, target: deposed, number: 22}
-  - {at: 5.178587s, client: 6, do: get-at, key: k2, target: leader, number: 61}
-  - {at: 5.251349s, client: 8, do: list, key: k1, number: 6}
-  - {at: 5.259726s, client: 5, do: delete-swap, key: k2, target: leader, number: 3}
-  - {at: 5.378393s, client: 5, do: put, key: k1, number: 32}
-  - {at: 5.628399s, client: 8, do: transfer, number: 95}
-  - {at: 7.304975s, client: 1, do: swap, key: k2, number: 53}
-  - {at: 7.305062s, client: 8, do: put-if-absent, key: k1, number: 23}
-  - {at: 7.305225s, client: 3, do: txn, key: k1, number: 26}
-  - {at: 7.305315s, client: 1, do: delete, key: k2, number: 15}
-  - {at: 7.305434s, client: 2, do: put, key: k2, number: 59}
-  - {at: 7.305623s, client: 2, do: delete-swap, key: k1, number: 60}
-  - {at: 8.997286s, client: 5, do: get-at, key: k2, target: leader, number: 31}
-  - {at: 8.999129s, client: 5, do: get-at, key: k2, target: deposed, number: 34}
+  - {at: 38.43ms, client: 3, do: get-stale, key: k7, node: 4, number: 40}
+  - {at: 48.587ms, client: 2, do: delete, key: k8, number: 70}
+  - {at: 137.941ms, client: 1, do: list, key: k1, number: 64}
+  - {at: 283.702ms, client: 1, do: put-if-present, key: k4, number: 73}
+  - {at: 403.323ms, client: 3, do: list, key: k2, number: 58}
+  - {at: 422.026ms, client: 2, do: get-stale, key: k2, node: 4, number: 16}
+  - {at: 434.814ms, client: 2, do: get, key: k4, number: 39}
+  - {at: 492.82ms, client: 1, do: txn, key: k8, number: 54}
+  - {at: 546.735ms, client: 1, do: clear, key: k7, number: 19}
+  - {at: 840.402ms, client: 3, do: list, key: k4, number: 2}
+  - {at: 847.762ms, client: 3, do: put-if-absent, key: k7, number: 3}
+  - {at: 920.386ms, client: 2, do: get, key: k6, number: 44}
+  - {at: 959.831ms, client: 1, do: clear, key: k7, number: 88}
+  - {at: 1.00171s, client: 2, do: put-if-present, key: k4, number: 8}
+  - {at: 1.00412s, client: 1, do: clear, key: k7, number: 77}
+  - {at: 1.129991s, client: 3, do: transfer, node: 3, number: 115}
+  - {at: 1.181572s, client: 3, do: list, key: k4, number: 100}
+  - {at: 1.30355s, client: 2, do: txn, key: k6, number: 59}
+  - {at: 1.323025s, client: 1, do: get, key: k8, number: 83}
+  - {at: 1.511043s, client: 2, do: list, key: k4, number: 48}
+  - {at: 1.862325s, client: 2, do: swap, key: k2, number: 47}
+  - {at: 1.972897s, client: 1, do: clear, key: k2, number: 21}
+  - {at: 2.091209s, client: 3, do: get-stale, key: k4, node: 3, number: 28}
+  - {at: 2.14346s, client: 2, do: swap, key: k6, number: 105}
+  - {at: 2.258956s, client: 1, do: clear, key: k4, number: 85}
+  - {at: 2.259447s, client: 1, do: txn, key: k6, number: 80}
+  - {at: 2.286666s, client: 1, do: get, key: k1, number: 69}
+  - {at: 2.624983s, client: 2, do: clear, key: k6, number: 52}
+  - {at: 2.945651s, client: 1, do: get, key: k6, number: 79}
+  - {at: 2.952775s, client: 2, do: put-if-present, key: k4, number: 29}
+  - {at: 3.025346s, client: 3, do: swap, key: k8, number: 89}
+  - {at: 3.224464s, client: 1, do: delete, key: k2, number: 74}
+  - {at: 3.306882s, client: 1, do: delete, key: k2, number: 20}
+  - {at: 3.427392s, client: 1, do: put-if-absent, key: k5, number: 66}
+  - {at: 3.472152s, client: 2, do: swap, key: k8, number: 1}
+  - {at: 3.525641s, client: 2, do: clear, key: k5, number: 92}
+  - {at: 3.736914s, client: 2, do: swap, key: k3, number: 23}
+  - {at: 3.762163s, client: 1, do: put, key: k1, target: deposed, number: 109}
+  - {at: 3.769694s, client: 1, do: list, key: k8, number: 35}
+  - {at: 3.915839s, client: 1, do: add, node: 4, number: 110}
+  - {at: 4.137847s, client: 1, do: put-if-present, key: k3, number: 63}
+  - {at: 4.196823s, client: 1, do: clear, key: k4, number: 107}
+  - {at: 4.279111s, client: 3, do: delete, key: k5, number: 60}
+  - {at: 4.350962s, client: 1, do: get, key: k5, number: 61}
+  - {at: 4.485476s, client: 3, do: get-stale, key: k7, node: 2, number: 41}
+  - {at: 4.497049s, client: 2, do: txn, key: k8, number: 72}
+  - {at: 4.651872s, client: 3, do: clear, key: k3, number: 50}
+  - {at: 4.736072s, client: 2, do: list, key: k7, number: 99}
+  - {at: 4.748953s, client: 1, do: put-if-present, key: k4, number: 43}
+  - {at: 4.847591s, client: 1, do: get-stale, key: k5, node: 3, number: 75}
+  - {at: 5.117818s, client: 1, do: list, key: k1, number: 38}
+  - {at: 5.131815s, client: 3, do: put-if-present, key: k8, number: 98}
+  - {at: 5.147076s, client: 1, do: put-if-present, key: k8, number: 67}
+  - {at: 5.20847s, client: 1, do: swap, key: k8, number: 65}
+  - {at: 5.212619s, client: 1, do: swap, key: k3, number: 93}
+  - {at: 5.365928s, client: 1, do: promote, node: 4, number: 112}
+  - {at: 5.377466s, client: 3, do: list, key: k5, number: 11}
+  - {at: 5.632811s, client: 3, do: txn, key: k2, number: 42}
+  - {at: 5.647925s, client: 1, do: promote, node: 4, number: 111}
+  - {at: 5.813494s, client: 1, do: get-stale, key: k7, node: 3, number: 10}
+  - {at: 5.91673s, client: 3, do: clear, key: k3, number: 15}
+  - {at: 6.048207s, client: 1, do: list, key: k1, number: 51}
+  - {at: 6.055704s, client: 2, do: list, key: k3, number: 32}
+  - {at: 6.173268s, client: 1, do: promote, node: 4, number: 113}
+  - {at: 6.291809s, client: 1, do: put, key: k8, number: 26}
+  - {at: 6.327614s, client: 2, do: get, key: k6, number: 86}
+  - {at: 6.35256s, client: 2, do: get-stale, key: k2, node: 3, number: 90}
+  - {at: 6.390092s, client: 2, do: list, key: k2, number: 13}
+  - {at: 6.390957s, client: 1, do: swap, key: k5, number: 5}
+  - {at: 6.404832s, client: 1, do: get, key: k1, number: 106}
+  - {at: 6.4208s, client: 1, do: list, key: k3, number: 6}
+  - {at: 6.551401s, client: 2, do: clear, key: k1, number: 30}
+  - {at: 6.657804s, client: 2, do: get, key: k7, number: 7}
+  - {at: 6.796893s, client: 1, do: swap, key: k4, number: 97}
+  - {at: 6.797284s, client: 1, do: clear, key: k7, number: 91}
+  - {at: 6.958171s, client: 3, do: remove, node: 4, number: 114}
+  - {at: 7.327958s, client: 1, do: delete, key: k6, number: 104}
+  - {at: 7.388266s, client: 1, do: get, key: k5, number: 95}
+  - {at: 7.472879s, client: 2, do: get-stale, key: k2, node: 3, number: 36}
+  - {at: 7.499092s, client: 1, do: clear, key: k3, number: 87}
+  - {at: 7.556041s, client: 1, do: clear, key: k3, number: 33}
+  - {at: 7.594827s, client: 3, do: get-stale, key: k7, node: 3, number: 25}
+  - {at: 7.599441s, client: 2, do: put, key: k4, number: 71}
+  - {at: 7.807375s, client: 2, do: swap, key: k8, number: 27}
+  - {at: 7.855398s, client: 2, do: txn, key: k3, number: 17}
+  - {at: 8.026483s, client: 2, do: list, key: k6, number: 49}
+  - {at: 8.317288s, client: 1, do: swap, key: k6, number: 37}
+  - {at: 8.390683s, client: 2, do: get, key: k2, number: 57}
+  - {at: 8.509176s, client: 1, do: clear, key: k7, number: 55}
+  - {at: 8.52971s, client: 2, do: transfer, node: 1, number: 116}
+  - {at: 8.773303s, client: 3, do: get, key: k5, number: 81}
+  - {at: 8.852896s, client: 3, do: swap, key: k7, number: 84}
+  - {at: 9.05126s, client: 3, do: clear, key: k4, number: 18}
+  - {at: 9.11688s, client: 3, do: swap, key: k6, number: 12}
+  - {at: 9.594271s, client: 3, do: clear, key: k5, number: 62}
+  - {at: 9.746039s, client: 1, do: put-if-present, key: k3, number: 68}
+  - {at: 9.768883s, client: 3, do: delete, key: k8, number: 4}
+  - {at: 9.814653s, client: 1, do: list, key: k5, number: 24}
+  - {at: 9.929917s, client: 1, do: delete, key: k2, number: 53}
+  - {at: 9.937847s, client: 2, do: put-if-present, key: k4, number: 102}
