@@ -49,29 +49,37 @@ func (m *Machine) readUnchanged(v *view, r *Range, at uint64) RangeResult {
 	}
 }
 
-// countedKeysMax is how many keys nthUnchanged holds at a time.
-const countedKeysMax = 128
-
 // nthUnchanged counts the keys within the bounds of r that exist at the revision at, and were not
 // written after the revision since. It returns the n-th of them in r's direction, or nil if there
-// are fewer.
+// are fewer. It builds no items, which would take several times as long.
 func (m *Machine) nthUnchanged(v *view, r *Range, at, since, n uint64) []byte {
 	var c scan
 	work := unlimited()
-	c.begin(v, &Range{Key: r.Key, End: r.End, Reverse: r.Reverse, Limit: countedKeysMax}, at, &work)
-	c.run(&m.store, &work)
-	for left := int(c.result.Count); len(c.result.Items) > 0; c.collect(&m.store, &work) {
-		for i := range c.result.Items {
-			item := &c.result.Items[i]
-			if item.ModRevision <= since {
-				n--
-			}
-			if n == 0 {
-				return item.Key
-			}
+	c.begin(v, &Range{Key: r.Key, End: r.End, Reverse: r.Reverse, Limit: 1}, at, &work)
+	c.undoChanges(&m.history, &work)
+	c.seek(&work)
+	var versions []*version
+	for left := c.result.Count; left >= n; versions = versions[1:] {
+		if len(versions) == 0 {
+			versions = c.iter.fetch(c.prefetched[:0], r.Reverse, &work)
 		}
-		left -= len(c.result.Items)
-		c.result.Items, c.itemsMax = c.result.Items[:0], min(left, countedKeysMax)
+		if len(versions) == 0 {
+			return nil // the history was trimmed, which the caller detects
+		}
+		found := versions[0]
+		for found != nil && found.modRevision > at {
+			found = m.history.predecessor(found)
+		}
+		if found == nil || found.deleted() || v.deferred.hides(found, at) {
+			continue
+		}
+		left--
+		if found.modRevision <= since {
+			n--
+		}
+		if n == 0 {
+			return found.key()
+		}
 	}
 	return nil
 }

@@ -18,6 +18,8 @@ import (
 //
 // All remaining keys are verified before the next one is returned. Counting while returning them
 // would save a pass, but a client that resumes the failed read on another node would miss a key.
+// The pass is repeated only when the revision at which it ran is compacted too. In a store without
+// a history that happens for each part, if there are writes.
 type RangeCursor struct {
 	rest        Range
 	count, read uint64 // keys in the entire range, and in the parts so far
