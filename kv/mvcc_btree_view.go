@@ -174,6 +174,17 @@ func (it *iterator) fetch(versions []*version, reverse bool, m *meter) []*versio
 	return versions
 }
 
+// skip passes n keys (backwards if reverse is set) without loading their versions.
+func (it *iterator) skip(n uint64, reverse bool) {
+	for range n {
+		if reverse {
+			it.previous()
+		} else {
+			it.next()
+		}
+	}
+}
+
 // next returns the cell number of the next key, or 0 after the last key.
 func (it *iterator) next() uint32 {
 	for it.leaf != nil {
