@@ -58,14 +58,15 @@ func (m *Machine) nthUnchanged(v *view, r *Range, at, since, n uint64) []byte {
 	c.begin(v, &Range{Key: r.Key, End: r.End, Reverse: r.Reverse, Limit: 1}, at, &work)
 	c.undoChanges(&m.history, &work)
 	c.seek(&work)
+	left := c.result.Count
 	// If every key counts, and the B-tree has exactly the keys of that revision, the first n-1 keys
 	// need not be loaded. Most lists with a limit begin that way.
-	if since == at && c.undoEnd == v.historyEnd && n <= c.result.Count {
+	if since == at && c.undoEnd == v.historyEnd && n <= left {
 		c.iter.skip(n-1, r.Reverse)
-		c.result.Count, n = c.result.Count-(n-1), 1
+		left, n = left-(n-1), 1
 	}
 	var versions []*version
-	for left := c.result.Count; left >= n; versions = versions[1:] {
+	for ; left >= n; versions = versions[1:] {
 		if len(versions) == 0 {
 			versions = c.iter.fetch(c.prefetched[:0], r.Reverse, &work)
 		}

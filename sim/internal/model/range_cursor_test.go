@@ -185,6 +185,9 @@ func TestARangeCursorReadsOneRevision(t *testing.T) {
 			if again, ok := f.read(&same, revision, sent); ok {
 				require.Len(t, again.Items, len(sent))
 			}
+			same.CountOnly = true
+			counted, _ := f.read(&same, revision, nil)
+			require.EqualValues(t, len(sent), counted.Count)
 		}
 	})
 	require.Positive(t, survived, "no part was read after a compaction")
