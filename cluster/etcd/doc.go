@@ -36,7 +36,9 @@
 //   - A transaction is refused if it deletes and puts one key, has a negative lease id, or has a
 //     compare with an unknown target or result. If it has two faults, either may be reported.
 //   - A response with more than 512 keys for each MiB of memory-limit is read from the store while
-//     it is sent. A transaction that sorts or filters that many keys is refused.
+//     it is sent. A transaction that sorts or filters that many keys is refused. The node measures
+//     such a range first, and refuses it with "too many requests" if three attempts at that each
+//     meet a compaction and a changed key.
 //   - A RangeStream finishes after its revision is compacted, if the remaining keys are unchanged.
 //     It always sorts the entire range.
 //   - The permission to use a lease is checked before a write is proposed, not when it is applied.

@@ -103,7 +103,11 @@ func (e *evaluation) execute(request any) proto.Message {
 		if q.Revision > 0 {
 			e.checkReadable(&e.failures, q.Revision, e.base, e.serializable)
 		}
-		return e.read(q)
+		r := e.read(q)
+		// A node measures a large range before it sends it, and gives up after three compactions.
+		isOvertaken := q.Revision <= 0 && e.Compacted() >= e.base+3
+		e.add(rpctypes.ErrGRPCRequestTooManyRequests, isOvertaken && e.restHasChanged(r.Kvs), false)
+		return r
 	case *pb.PutRequest:
 		// etcd looks for the lease first. Lockstep needs a second read to learn that it is missing.
 		e.add(rpctypes.ErrGRPCKeyNotFound, e.Disturbed && e.lacksKey(q), false)
