@@ -20,6 +20,9 @@ type readRounds struct {
 	retryAt, checkedAt, renewAt, readyUntil int64
 	mayCampaign                             bool  // the next tick may end its election timeout
 	statusAt                                int64 // the tick of the next checkReady
+	// forwardDown has the peers whose forwarding link is down by the events that the node has got. A
+	// later event may still wait in its inbox.
+	forwardDown map[uint64]bool
 }
 
 // awaitedIndex is a read or a readiness check.
@@ -33,10 +36,23 @@ type awaitedIndex struct {
 // checkReadRounds checks a step that the protocolChecker has seen.
 func (p *process) checkReadRounds(events []cluster.Event, e *cluster.Effects) {
 	b := &p.w.protocol.nodes[p.number-1]
+	b.rounds.recordForwardLinks(events)
 	b.rounds.checkStep(p, events, e, b.ticks)
 	if p.w.failure == nil && b.ticks >= b.rounds.statusAt {
 		b.rounds.statusAt = b.ticks + 3 // a Status is too expensive for every step
 		b.rounds.checkReady(p, new(p.node.Status()), e, b.ticks)
+	}
+}
+
+func (c *readRounds) recordForwardLinks(events []cluster.Event) {
+	for i := range events {
+		if events[i].Kind != cluster.EventForwardLink {
+			continue
+		}
+		if c.forwardDown == nil {
+			c.forwardDown = map[uint64]bool{}
+		}
+		c.forwardDown[events[i].Peer] = events[i].Failed
 	}
 }
 
@@ -121,7 +137,7 @@ func (c *readRounds) checkReady(p *process, s *cluster.Status, e *cluster.Effect
 	if s.Role.State == cluster.Leader {
 		current = s.Commit-s.Applied <= uint64(p.knobs().ReadyLagEntries.Or(1000))
 	}
-	if s.Ready != s.KeepsUp && p.links[p.w.numberOf(s.Role.Leader)-1].forwardDown != s.Role.Leader {
+	if s.Ready != s.KeepsUp && !c.forwardDown[s.Role.Leader] {
 		p.w.fail("readiness", "n%d is not ready, though it keeps up and can forward writes", p.number)
 	}
 	if s.KeepsUp != (current && s.Role.Leader != 0 && e.Install.Index == 0 && !p.node.Machine().Released() &&
