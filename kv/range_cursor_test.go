@@ -75,7 +75,7 @@ func BenchmarkRangeCursor(b *testing.B) {
 	m := machineWithNumberedKeys(b, keys)
 	for _, c := range []struct {
 		name           string
-		limit, compact int // compact is the number of parts after which a write compacts the revision
+		limit, compact int // a write follows each of the first compact parts
 	}{{"plain", 0, 0}, {"limited", keys - 1, 0}, {"compacted once", 0, 1}, {"compacted", 0, keys}} {
 		b.Run(c.name, func(b *testing.B) {
 			for b.Loop() {

@@ -20,8 +20,8 @@ type readRounds struct {
 	retryAt, checkedAt, renewAt, readyUntil int64
 	mayCampaign                             bool  // the next tick may end its election timeout
 	statusAt                                int64 // the tick of the next checkReady
-	// forwardDown has the peers whose forwarding link is down by the events that the node has got. A
-	// later event may still wait in its inbox.
+	// forwardDown has the peers whose forwarding link is down by the events that the node has got.
+	// A later event may still wait in its inbox.
 	forwardDown map[uint64]bool
 }
 

@@ -37,8 +37,8 @@ type etcdCall struct {
 	onResponse func(any)
 	onReturn   func(error)
 	returned   bool
-	// betweenParts, if set, is called after each part of a response, and once while a Range measures
-	// its parts. The handler waits for resume.
+	// betweenParts, if set, is called after each part of a response, and once while a Range
+	// measures its parts. The handler waits for resume.
 	betweenParts func(resume func())
 	storeReads   int // calls of etcd.Node.Range so far
 

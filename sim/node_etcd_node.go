@@ -25,10 +25,16 @@ import (
 func (s *etcdServer) maybeStall() {
 	w, k := s.p.w, s.call
 	if !w.healed && k.client.random.Hit(w.plan.Etcd.StallPPM) {
-		until := w.now + k.client.random.Between(0, 1_000_000_000)
-		k.wake(until - w.now)
-		s.Await(func() bool { return w.now >= until })
+		s.sleep(k.client.random.Between(0, 1_000_000_000))
 	}
+}
+
+// sleep suspends the running task.
+func (s *etcdServer) sleep(nanos int64) {
+	w := s.p.w
+	until := w.now + nanos
+	s.call.wake(nanos)
+	s.Await(func() bool { return w.now >= until })
 }
 
 // maybeRefuse returns the error for a reason as often as the plan says, and otherwise nil.
@@ -178,6 +184,12 @@ func (s *etcdServer) ReserveKeys(context.Context, int) error {
 // HeldKeysMax makes the handlers defer the keys of all but tiny responses, in the runs in which a
 // transaction may be refused for its reads anyway.
 func (s *etcdServer) HeldKeysMax() int { return int(s.knobs.EtcdTxnKeys) / 4 }
+
+// AwaitState waits for one attempt of a client, and then looks at the state machine.
+func (s *etcdServer) AwaitState() bool {
+	s.sleep(int64(s.p.w.plan.Clients.Attempt))
+	return !s.Machine().Released()
+}
 
 func (s *etcdServer) ReserveEvents(ctx context.Context, _ int) (release func()) {
 	if ctx.Err() != nil {

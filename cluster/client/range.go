@@ -97,9 +97,9 @@ func keyValueOf(item *kvpb.KeyValue, revision uint64) KeyValue {
 // If the context has no deadline, Config.Timeout bounds the wait for each page.
 //
 // The list survives the compaction of its revision if the keys that remain are unchanged, so the
-// loop may rewrite the keys that it has received. Otherwise the error is ErrCompacted. So it is if
-// List must open a new stream after the compaction: when its node has failed, or when the loop has
-// spent more than 10 s on one page of up to 256 KiB.
+// loop may rewrite the keys that it has received. Otherwise the error is ErrCompacted. The error is
+// the same if List must open a new stream after the compaction, because its node has failed or the
+// loop is too slow. docs/client.md has the rates.
 func (c *Client) List(ctx context.Context, prefix []byte, options ...RangeOption) iter.Seq2[KeyValue, error] {
 	return func(yield func(KeyValue, error) bool) {
 		l := &pager{client: c, cancel: func() {}}

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"github.com/lockstepdb/lockstep/kv"
@@ -24,6 +25,9 @@ import (
 type partsNode interface {
 	// HeldKeysMax returns how many keys one response may keep in memory.
 	HeldKeysMax() int
+	// AwaitState waits for a while if the node is installing a snapshot. It reports whether the
+	// node has a state to read from again.
+	AwaitState() bool
 }
 
 const (
@@ -163,6 +167,9 @@ func (s *service) deferKeys(
 		d.valueBytes += ValueBytes(&Page{items: found.Items})
 		d.parts = append(d.parts, parts.Part{Size: keysSize(found.Items), Load: func() (any, error) {
 			again, err := read(same)
+			for reasonOf(err) == outcome.ReasonNoLeader && s.node.(partsNode).AwaitState() {
+				again, err = read(same)
+			}
 			return message(again.Items), err
 		}})
 	}

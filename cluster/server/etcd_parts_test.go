@@ -78,7 +78,7 @@ func TestDeferredKeysMakeTheSameResponses(t *testing.T) {
 	small.requireNothingHeld()
 }
 
-// Deferred keys that have changed can't be read after a compaction. Their client gets no wrong byte.
+// Deferred keys that have changed are lost in a compaction. Their client gets no wrong byte.
 func TestACompactionEndsAResponseOfDeferredKeys(t *testing.T) {
 	etcd, _ := startWithManyKeys(t, true)
 	c := etcd.dialRaw(t, window(1000))

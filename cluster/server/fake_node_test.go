@@ -2,6 +2,7 @@ package server
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"log/slog"
 	"net"
@@ -35,18 +36,22 @@ type fakeNode struct {
 	watchers sync.Map // the keys are the open *fakeWatcher
 	canceled sync.Map // the keys are those of the canceled writes
 
-	mu       sync.Mutex
-	machine  *kv.Machine
-	status   cluster.Status
-	queue    []*Request
-	held     bool // requests stay in the queue
-	forced   func(*Request) (cluster.Reply, bool)
-	submits  []int // requests of each Submit
-	transfer func(context.Context, uint64) error
-	change   func(context.Context, cluster.MemberChange) error
-	backup   func(context.Context, uint64) (Backup, error)
-	watch    error // refuses watches
-	index    uint64
+	mu      sync.Mutex
+	machine *kv.Machine
+	// installed replaces machine for readers, unless it is nil; see installSnapshot.
+	installed atomic.Pointer[kv.Machine]
+	// releasedReads counts the calls of Machine that returned a released one.
+	releasedReads atomic.Int64
+	status        cluster.Status
+	queue         []*Request
+	held          bool // requests stay in the queue
+	forced        func(*Request) (cluster.Reply, bool)
+	submits       []int // requests of each Submit
+	transfer      func(context.Context, uint64) error
+	change        func(context.Context, cluster.MemberChange) error
+	backup        func(context.Context, uint64) (Backup, error)
+	watch         error // refuses watches
+	index         uint64
 }
 
 func newFakeNode(t testing.TB) *fakeNode {
@@ -169,8 +174,15 @@ func (n *fakeNode) write(key, value string) {
 	}
 }
 
+func (n *fakeNode) Machine() *kv.Machine {
+	m := cmp.Or(n.installed.Load(), n.machine)
+	if m.Released() {
+		n.releasedReads.Add(1)
+	}
+	return m
+}
+
 func (n *fakeNode) Now() int64                { return int64(time.Since(n.start)) }
-func (n *fakeNode) Machine() *kv.Machine      { return n.machine }
 func (n *fakeNode) Stopping() <-chan struct{} { return n.stopping }
 func (n *fakeNode) Status() cluster.Status {
 	n.mu.Lock()

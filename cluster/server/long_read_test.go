@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
@@ -26,8 +27,8 @@ const (
 	longReadLimit      = longReadKeys - 10
 )
 
-// longRead reads the first longReadLimit keys of startWithKeys. It calls begun when the response has
-// begun, and returns the keys that it got.
+// longRead reads the first longReadLimit keys of startWithKeys. It calls begun when the response
+// has begun, and returns the keys that it got.
 type longRead func(t *testing.T, own, etcd *testServer, begun func()) (keys []string, err error)
 
 func slowConnection(g *testServer) *grpc.ClientConn {
@@ -187,6 +188,53 @@ func TestALongReadThatFailsIsLoggedAndHasNoGap(t *testing.T) {
 			require.Equal(t, c.cut, testutil.ToFloat64(own.Metrics.ConnectionsCut))
 		})
 	}
+}
+
+// installSnapshot releases the state, as the host does. Once a reader has found no state many
+// times, a copy replaces it.
+func (n *fakeNode) installSnapshot(t *testing.T) {
+	restorer, err := kv.NewRestorer(n.machine.Options())
+	require.NoError(t, err)
+	snapshot := n.machine.Freeze(kv.Meta{Index: n.machine.Applied()})
+	for done := false; !done; {
+		var chunk []byte
+		chunk, done = snapshot.Next(nil)
+		require.NoError(t, restorer.Add(chunk))
+	}
+	restored, _, err := restorer.Finish()
+	require.NoError(t, err)
+	n.machine.Release()
+	go func() {
+		for n.releasedReads.Load() < 10 && t.Context().Err() == nil {
+			time.Sleep(time.Millisecond)
+		}
+		n.installed.Store(restored)
+	}()
+}
+
+func TestALongReadWaitsForASnapshot(t *testing.T) {
+	t.Parallel()
+	for _, c := range longReads {
+		t.Run(c.name, func(t *testing.T) {
+			own, etcd := startWithKeys(t, longReadKeys, longReadValueBytes)
+			keys, err := c.read(t, own, etcd, func() {
+				own.node.write(longReadKey(0), "was sent")
+				own.node.compact()
+				own.node.installSnapshot(t)
+			})
+			require.NoError(t, err)
+			require.Len(t, keys, longReadLimit)
+			require.NotNil(t, own.node.installed.Load())
+		})
+	}
+}
+
+func TestAStopEndsTheWaitForASnapshot(t *testing.T) {
+	own, _ := startWithKeys(t, 1, 1)
+	own.node.machine.Release()
+	require.False(t, own.AwaitState(time.Millisecond))
+	require.NoError(t, own.Stop(t.Context()))
+	require.False(t, own.AwaitState(time.Hour))
 }
 
 // Only a read that has begun survives. A new request for its revision is refused, and not logged.

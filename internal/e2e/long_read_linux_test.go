@@ -119,7 +119,7 @@ func TestAListThatFailsSaysHowToContinue(t *testing.T) {
 	})
 	require.EqualError(t, err, "exit status 1")
 	require.Contains(t, stderr, "the list is not complete: revision 40 was compacted after the key "+string(last))
-	require.Contains(t, stderr, "pass the last key to --from")
+	require.Contains(t, stderr, "pass that key to --from")
 
 	rest, stderr, err := node.listSlowly(func(listedKey) {}, "--from", string(last))
 	require.NoError(t, err, stderr)

@@ -56,7 +56,7 @@ func (f *cursorFixture) apply(elapsedMillis uint64, c *kv.Command) {
 func (f *cursorFixture) change() {
 	for range rapid.IntRange(0, 4).Draw(f.t, "changes") {
 		put := &kv.Command{Kind: kv.Put, Key: f.drawKey(), Value: fmt.Append(nil, f.m.Applied())}
-		other := &kv.Command{Kind: kv.Put, Key: []byte("a"), Value: put.Value} // outside of all ranges
+		other := &kv.Command{Kind: kv.Put, Key: []byte("a"), Value: put.Value} // in no range
 		switch rapid.SampledFrom([]string{
 			"put", "compact", "compact", "delete", "recreate", "delete range", "time to live", "wait", "maintain",
 			"snapshot",

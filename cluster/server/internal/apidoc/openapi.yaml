@@ -222,8 +222,9 @@ paths:
       description: |
         Returns keys with their values, sorted byte by byte and all read at the same revision. The node streams the
         response, with one line for each key. If it cannot finish, it breaks the connection, so a response without its
-        closing brace is incomplete. A last line that begins with `error:` may say why, and how to continue.
-        An empty `prefix`, `from` or `to` sets no bound.
+        closing brace is incomplete. A last line that begins with `error:` may say why. To continue at the
+        newest revision, omit `revision`, and set `from` to the last key followed by `%00`, or `to` to the last key if
+        the order is descending. An empty `prefix`, `from` or `to` sets no bound.
       parameters:
         - name: prefix
           in: query

@@ -22,7 +22,7 @@ var errNotSent = status.Error(codes.Canceled, "the client does not read the resp
 // cutResponseLine ends a response whose rest can't be read. It is not JSON, so that no parser takes
 // the response for complete.
 const cutResponseLine = "\nerror: the request succeeded, but the rest of its response is no longer readable; " +
-	"read the keys again, in pages if there are many\n"
+	"if it only reads, send it again\n"
 
 // Send implements grpcapi.GatewayMessages.
 func (x *exchange) Send(ctx context.Context, message any, size int) (err error) {

@@ -115,6 +115,10 @@ func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 // HeldKeysMax lets the keys of one response take the part of the budget that reservations share.
 func (n etcdNode) HeldKeysMax() int { return int(n.s.SendingBytesMax / 2 / PageKeyBytes) }
 
+// AwaitState waits less long than a list does. gRPC loads the parts of a response on the goroutine
+// that writes to the connection, so the connection's other calls wait too.
+func (n etcdNode) AwaitState() bool { return n.s.AwaitState(n.s.RequestTimeout) }
+
 // ReserveEvents waits without a timeout, since a refused watcher would only reconnect and ask for
 // the same events.
 func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func()) {

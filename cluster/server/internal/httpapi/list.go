@@ -144,7 +144,7 @@ func (x *exchange) writePages(l *listReader, q *rangeQuery, values url.Values, p
 // abortList ends a list that has begun, and breaks its connection. The last line has the error. It
 // is not JSON, so that no parser takes the list for complete.
 func (x *exchange) abortList(f *service.Failure) {
-	x.s.Metrics.CountFailure(f)
+	x.s.RecordFailure(x.Origin, f)
 	if x.send(fmt.Appendf(nil, "\nerror: %s: %s\n", f.Title, x.s.FailureDetail(f))) {
 		_ = http.NewResponseController(x.w).Flush() // the response has failed anyway
 	}

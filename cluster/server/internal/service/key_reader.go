@@ -52,18 +52,25 @@ func resultBytes(keys, dataBytes int) int64 { return int64(keys*KeyBytes + dataB
 // messages. The previous part must have been sent. Large parts are cheaper, since each has to undo
 // the writes since r's revision.
 func (k *KeyReader) ReadPart(r kv.Range) (kv.RangeResult, *Failure) {
+	result, f := k.readPart(r)
+	if !k.begun {
+		k.begin()
+		return result, f
+	}
+	for f == failNoState && k.s.AwaitState(k.s.BodyTimeout) {
+		result, f = k.readPart(r)
+	}
+	return result, k.s.failBegunList(r.Revision, f)
+}
+
+func (k *KeyReader) readPart(r kv.Range) (kv.RangeResult, *Failure) {
 	k.budget.Unpin()
 	r.Limit = min(cmp.Or(r.Limit, ListPartKeys), ListPartKeys)
 	r.BytesMax = int(min(k.hold.Quota.Limit/partsPerQuota, 1<<30))
 	if !k.hold.CoverIfSpare(resultBytes(r.Limit, r.BytesMax)) {
 		r.Limit, r.BytesMax = min(r.Limit, smallPartKeys), smallPartBytes
 	}
-	result, f := k.Read(r)
-	if k.begun {
-		return result, k.s.failBegunList(r.Revision, f)
-	}
-	k.begin()
-	return result, f
+	return k.Read(r)
 }
 
 // begin records that the response has begun. It is then no longer refused for a wait for memory.

@@ -267,11 +267,19 @@ func (l *listFlags) listWithResume(ctx context.Context, c *cobra.Command, cl *cl
 
 // compactedError returns the error for a list whose revision was compacted after the key last.
 func (l *listFlags) compactedError(c *cobra.Command, last *client.KeyValue) error {
-	bound := "--from, which prints that key again"
-	if l.reverse {
-		bound = "--to"
+	key := bytesFormatter(c)(last.Key)
+	argument := "that key"
+	if !wantsHex(c) && key != string(last.Key) { // the flags don't take quoted text
+		argument = fmt.Sprintf("%x (with --hex, and PREFIX in hexadecimal too)", last.Key)
 	}
-	hint := "to continue at the newest revision, pass the last key to " + bound
-	return exit.New(exit.Failure, hint, "revision %d was compacted after the key %s",
-		last.Revision, bytesFormatter(c)(last.Key))
+	hint := "to continue at the newest revision, pass " + argument
+	if l.reverse {
+		hint += " to --to"
+	} else {
+		hint += " to --from, which prints the key again"
+	}
+	if l.revision != 0 {
+		hint += "; omit --revision"
+	}
+	return exit.New(exit.Failure, hint, "revision %d was compacted after the key %s", last.Revision, key)
 }

@@ -25,3 +25,16 @@ func TestOnlyATerminalGetsTheLeaseColumn(t *testing.T) {
 		require.Equal(t, want, out.String())
 	}
 }
+
+func TestACompactedListNamesAKeyThatTheFlagsTake(t *testing.T) {
+	for _, c := range []struct {
+		flags     listFlags
+		key, want string
+	}{
+		{listFlags{}, "a b", "after the key a b; to continue at the newest revision, pass that key to --from"},
+		{listFlags{reverse: true, revision: 3}, "a", "pass that key to --to; omit --revision"},
+		{listFlags{}, "a\xff", `after the key "a\xff"; to continue at the newest revision, pass 61ff (with --hex`},
+	} {
+		require.ErrorContains(t, c.flags.compactedError(newList(), &client.KeyValue{Key: []byte(c.key)}), c.want)
+	}
+}

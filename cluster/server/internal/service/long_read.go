@@ -3,14 +3,34 @@ package service
 import (
 	"fmt"
 	"log/slog"
+	"time"
 
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc/status"
 )
 
 // historyAdvice says how an operator prevents the failures of long reads.
-const historyAdvice = "compact older revisions than the newest, keep more history with `lockstep kv limits`, " +
-	"or let the client read fewer keys at once"
+const historyAdvice = "compact only revisions that are older than your longest read, " +
+	"or keep more history with `lockstep kv limits`"
+
+// statePollInterval is how often AwaitState looks at the state machine.
+const statePollInterval = 10 * time.Millisecond
+
+// AwaitState waits while the node installs a snapshot, for a read whose response has begun. It
+// returns false after the timeout, or if the node stops.
+func (s *Service) AwaitState(timeout time.Duration) bool {
+	expired := time.After(timeout)
+	for s.Backend.Machine().Released() {
+		select {
+		case <-time.After(statePollInterval):
+		case <-expired:
+			return false
+		case <-s.Draining:
+			return false
+		}
+	}
+	return true
+}
 
 // failBegunList returns the failure for a list that has sent keys already, or nil if f is nil. If a
 // compaction caused f, it logs that, and adds how the client can continue.
@@ -27,7 +47,10 @@ func (s *Service) failBegunList(revision uint64, f *Failure) *Failure {
 // LogCutResponse logs that the rest of a response of etcd's API could not be read, so that its
 // connection was closed.
 func (s *Service) LogCutResponse(m Method, err error) {
-	s.Log.Limited(slog.LevelWarn, "connection closed: the rest of a large response is no longer readable",
-		"transport", OverEtcd.String(), "method", m.String(), "error", status.Convert(err).Message(),
-		"advice", historyAdvice)
+	failure := status.Convert(err)
+	args := []any{"method", m.String(), "error", failure.Message()}
+	if failure.Code() != failNoState.Code {
+		args = append(args, "advice", historyAdvice)
+	}
+	s.Log.Limited(slog.LevelWarn, "connection closed: the rest of a large response is no longer readable", args...)
 }
