@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -227,6 +228,21 @@ func TestALongReadWaitsForASnapshot(t *testing.T) {
 			require.NotNil(t, own.node.installed.Load())
 		})
 	}
+}
+
+func TestALongReadFailsIfTheSnapshotTakesTooLong(t *testing.T) {
+	t.Parallel()
+	own, etcd := startWithEtcd(t, func(o *Options) { o.MemoryLimit, o.RequestTimeout = 128<<20, time.Second })
+	own.node.upgrade(4)
+	for i := range longReadKeys {
+		own.node.write(longReadKey(i), strings.Repeat("v", longReadValueBytes))
+	}
+	q := proto.CloneOf(longRange)
+	q.Serializable = true // so that a busy machine can't exceed the timeout in a read barrier
+	err := callLong(t, etcd, etcdRangeMethod, q, new(pb.RangeResponse), own.node.machine.Release)
+	require.ErrorContains(t, err, "Unavailable")
+	require.Regexp(t, "connection closed.*installing a snapshot", own.logged.String())
+	require.NotContains(t, own.logged.String(), "advice", "more history would not help")
 }
 
 func TestAStopEndsTheWaitForASnapshot(t *testing.T) {
