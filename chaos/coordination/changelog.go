@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"hash/maphash"
+	"iter"
+	"slices"
 	"sort"
 	"strings"
 	"sync"
@@ -55,11 +57,27 @@ func (e event) String() string {
 type batch struct {
 	revision uint64
 	events   []event
-	more     bool
 }
 
-func batchOf(from client.WatchBatch) batch {
-	b := batch{revision: from.Revision, more: from.More}
+// joinBatches converts batches, and joins those that share a revision.
+func joinBatches(batches iter.Seq2[client.WatchBatch, error]) iter.Seq2[batch, error] {
+	return func(yield func(batch, error) bool) {
+		var b batch
+		for from, err := range batches {
+			b.append(from)
+			if from.More {
+				continue
+			}
+			if !yield(b, err) {
+				return
+			}
+			b = batch{}
+		}
+	}
+}
+
+func (b *batch) append(from client.WatchBatch) {
+	b.revision = from.Revision
 	for i := range from.Changes {
 		c := &from.Changes[i]
 		e := event{key: string(c.Key), revision: c.ModRevision}
@@ -71,16 +89,12 @@ func batchOf(from client.WatchBatch) batch {
 		}
 		b.events = append(b.events, e)
 	}
-	return b
 }
 
 // checkOrder verifies that the batch's events are in revision order, and not later than the batch's
 // own revision. They must also be later than complete, the last revision that the watch has
 // delivered in full.
 func (b *batch) checkOrder(complete uint64) error {
-	if b.more { // only a revision above 1 MiB may span batches, and no client here writes one
-		return fmt.Errorf("got revision %d split over several batches", b.revision+1)
-	}
 	for i, e := range b.events {
 		switch {
 		case e.revision <= complete:
@@ -101,11 +115,15 @@ type deletion struct {
 	seen     time.Duration
 }
 
+// gap is a range of revisions that were compacted before the watch on all keys got them.
+type gap struct{ first, last uint64 }
+
 // changeLog holds every change to the store, as delivered by one watch on all keys.
 type changeLog struct {
 	mu       sync.Mutex
 	events   []event // append-only, so a slice of it can be read without mu
-	complete uint64  // events covers all revisions from 1 to this one
+	complete uint64  // events covers all revisions from 1 to this one, except the gaps
+	gaps     []gap
 	deleted  map[string]deletion
 }
 
@@ -136,6 +154,36 @@ func (c *changeLog) add(b batch, now time.Duration) error {
 	return nil
 }
 
+// skipTo records a gap that ends with the given revision.
+func (c *changeLog) skipTo(revision uint64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.gaps, c.complete = append(c.gaps, gap{c.complete + 1, revision}), revision
+}
+
+// covers reports whether the log has all revisions from first to last.
+func (c *changeLog) covers(first, last uint64) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	overlaps := func(g gap) bool { return g.first <= last && first <= g.last }
+	return last <= c.complete && !slices.ContainsFunc(c.gaps, overlaps)
+}
+
+// beforeGaps returns the events before the first gap. Call it after the load has stopped.
+func (c *changeLog) beforeGaps() []event {
+	if len(c.gaps) == 0 {
+		return c.events
+	}
+	return c.events[:len(c.events)-len(c.since(c.gaps[0].first))]
+}
+
+// provesPresent reports whether a key under ownPrefix, which was put at the revision created, still
+// existed at the revision at. Call it after the load has stopped.
+func (c *changeLog) provesPresent(key string, created, at uint64) bool {
+	d, isDeleted := c.deleted[key]
+	return c.covers(created, at) && (!isDeleted || d.revision > at)
+}
+
 func (c *changeLog) revision() uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -149,10 +197,18 @@ func (c *changeLog) since(revision uint64) []event {
 	return c.events[sort.Search(len(c.events), func(i int) bool { return c.events[i].revision >= revision }):]
 }
 
-// isCompacted reports whether err, with which a watch failed, is a legitimate compaction error.
-// next is the revision whose events the watch needs next, and the error must show that those were
-// really compacted away.
-func isCompacted(err error, next uint64) bool {
-	var refused *client.RefusedError
-	return errors.Is(err, client.ErrCompacted) && errors.As(err, &refused) && refused.OldestRevision >= next
+// verifyCompacted checks err, with which a watch failed as compacted, and returns the oldest
+// revision that err calls readable. next is the revision that the watch needs next, and floor the
+// result of Load.readFloor afterwards. A watch may fail only if a change that it needs has left the
+// history, and the history's floor never falls (docs/format/command.md).
+func verifyCompacted(err error, next, floor uint64) (oldest uint64, violation error) {
+	refused, _ := errors.AsType[*client.RefusedError](err)
+	switch oldest = refused.OldestRevision; {
+	case oldest < next:
+		return 0, fmt.Errorf("ended after revision %d: %w", next-1, err)
+	case oldest > floor:
+		return 0, fmt.Errorf("ended as compacted up to revision %d, but a later read showed no compaction beyond %d",
+			oldest, floor)
+	}
+	return oldest, nil
 }

@@ -12,11 +12,13 @@
 //   - The log shows when a lease's keys were deleted (lease.go), and which client held a lock
 //     at each fenced write (lock.go).
 //
-// Only the simulator tests watches with revisions above 1 MiB, and with explicit compactions.
+// If a compaction overtakes that watch, the log has a gap, and the checks skip what needs the
+// missing revisions. A refusal is a claim too: "compacted" and "lease not found" are verified, and
+// each kind of call must succeed at least once (progress.go).
 //
 // An overloaded machine can hide a violation, but cannot cause a false one. For an event that must
 // not happen early, time is measured from before the request was sent until after the effect was
 // seen. For an event that must not happen late, only the time counts in which a leader provably
-// committed writes (uptime.go). The one exception is the timeout of Load.Finish, within which
-// watches must catch up with the healed cluster.
+// committed writes (uptime.go). An answer that is still missing when Load.Finish gives up is no
+// violation, but sets Findings.Stalled.
 package coordination

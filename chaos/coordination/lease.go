@@ -28,14 +28,40 @@ type lease struct {
 
 	sent, acked time.Duration // when the last acknowledged keep-alive or grant was sent and acked
 	keepAlives  int
-	unanswered  int // keep-alives of unknown outcome, which may take effect at any time
+	unanswered  int  // keep-alives of unknown outcome, which may take effect at any time
+	automatic   bool // the client sent keep-alives by itself, which are not recorded
+	reliance
 
 	revoking, revoked time.Duration // when the revoke was sent, and when it was acknowledged
 	lastSeen          time.Duration // when the last read that found its keys was sent
 	goneAt            time.Duration // when the first response arrived that showed it was gone
+	// created is the revision of its keys, and absent that of the read that did not find them.
+	created, absent uint64
 }
 
 func (s *lease) hasExpired() bool { return s.goneAt > 0 && s.revoking == 0 }
+
+// reliance records for how long a holder relied on its lease or lock, according to the method Err.
+type reliance struct {
+	relied time.Duration // before the last call of Err that returned nil
+	lost   time.Duration // after the first call that returned an error
+}
+
+// sample calls err, the holder's method Err, and reports whether the holder may still rely on its
+// lease. The times are taken such that a holder that is frozen in between is never accused.
+func (r *reliance) sample(now func() time.Duration, err func() error) bool {
+	before := now()
+	if err() != nil {
+		r.lost = cmp.Or(r.lost, now())
+		return false
+	}
+	r.relied = before
+	return true
+}
+
+// earliestExpiry returns the time until which a holder may rely on a lease whose grant or
+// keep-alive was sent at the given time. See client.Lease.Lost.
+func earliestExpiry(sent, ttl time.Duration) time.Duration { return sent + ttl - ttl/policy.LeaseDrift }
 
 func isLeaseNotFound(err error) bool {
 	var refused *client.RefusedError
@@ -48,66 +74,106 @@ func isLeaseNotFound(err error) bool {
 func (l *Load) runLease(r *round, c, once *client.Client) {
 	ctx := l.working
 	ttl, keepAlives, revoke := r.duration(ttlMin, ttlMax), pick(r, 0, 1, 3, 10), r.Below(5) == 0
-	if r.worker == 0 { // ensures that even the shortest run sees a lease expire
-		ttl, keepAlives, revoke = ttlMin, 0, false
-	}
 	s := lease{sent: l.now()}
+	switch r.worker { // ensures that even the shortest run reaches the goals
+	case 0:
+		ttl, keepAlives, revoke = ttlMin, 0, false
+	case 1:
+		ttl, keepAlives, revoke, s.automatic = lockTTL, 0, true, true
+	case 2:
+		ttl, keepAlives, revoke = ttlMin, 1, true
+	}
+	failed := func(err error) bool {
+		if isLeaseNotFound(err) {
+			s.goneAt = l.now()
+		} else {
+			l.checkError(&l.report.Leases.Findings, err)
+		}
+		return err != nil
+	}
 	granted, err := c.Grant(ctx, ttl)
-	if err != nil {
+	if failed(err) {
 		return
 	}
 	s.id, s.ttl, s.acked = granted.ID(), granted.TTL(), l.now()
 	defer l.withLock(func() { l.leases = append(l.leases, s) })
+	if s.automatic {
+		granted.KeepAlive()
+	}
 
 	prefix, with := fmt.Sprintf("%slease/%d-%d/", ownPrefix, r.worker, r.number), client.WithLease(s.id)
-	if _, err := c.Txn().Then(client.OpPut([]byte(prefix+"a"), nil, with),
-		client.OpPut([]byte(prefix+"b"), nil, with)).Commit(ctx); err != nil {
-		if isLeaseNotFound(err) {
-			s.goneAt = l.now()
+	put, err := c.Txn().Then(client.OpPut([]byte(prefix+"a"), nil, with),
+		client.OpPut([]byte(prefix+"b"), nil, with)).Commit(ctx)
+	if failed(err) {
+		if s.automatic {
+			_ = granted.Revoke(ctx) // stops the keep-alives, even if it fails
 		}
 		return
 	}
-	s.prefix = prefix
+	s.prefix, s.created = prefix, put.Revision
 
+	for s.automatic && s.sample(l.now, granted.Err) && s.relied < s.acked+4*s.ttl && wait.For(ctx, pollInterval) {
+		if s.relied > s.acked+s.ttl {
+			l.reach(leaseKeptAlive)
+		}
+	}
 	for ; keepAlives > 0 && s.goneAt == 0 && wait.For(ctx, r.duration(0, pick(r, ttl/3, ttl/3, ttl))); keepAlives-- {
 		sent := l.now()
 		switch _, err := once.Renew(ctx, s.id); {
-		case err == nil:
+		case !failed(err):
 			s.sent, s.acked, s.keepAlives = sent, l.now(), s.keepAlives+1
-		case isLeaseNotFound(err):
-			s.goneAt = l.now()
+			l.reach(leaseRenewed)
 		case !errors.Is(err, client.ErrRefused):
 			s.unanswered++
 		}
 	}
 	if revoke && s.goneAt == 0 {
-		if s.revoking = l.now(); c.Revoke(ctx, s.id) == nil {
+		s.revoking = l.now()
+		if s.automatic {
+			err = granted.Revoke(ctx)
+		} else {
+			err = c.Revoke(ctx, s.id)
+		}
+		if !failed(err) {
 			s.revoked = l.now()
+			l.reach(leaseRevoked)
+		} else if isLeaseNotFound(err) {
+			s.revoking = 0 // it had expired
 		}
 	} else if s.goneAt == 0 {
 		// Polling for the lease's keys starts only when the TTL has passed. An earlier expiry is
 		// still detected, because the watch on all keys sees the deletes.
 		wait.For(ctx, s.sent+s.ttl-l.now())
 	}
-	pollUntil(ctx, func() bool {
+	isGone := pollUntil(ctx, func() bool {
 		sent := l.now()
 		page, err := c.Range(ctx, []byte(prefix))
 		switch {
-		case err != nil:
+		case failed(err):
 			return false
 		case len(page.Items) > 0:
 			s.lastSeen = sent
 			return false
 		}
-		s.goneAt = cmp.Or(s.goneAt, l.now())
+		s.goneAt, s.absent = cmp.Or(s.goneAt, l.now()), page.Revision
 		return true
 	})
+	if !isGone || !s.hasExpired() {
+		return
+	}
+	l.reach(leaseExpired)
+	select { // before the call of Err, which closes the channel if that is due
+	case <-granted.Lost():
+		l.reach(leaseLostSignaled)
+	default:
+		l.withLock(func() { l.report.Leases.Unwarned++ })
+	}
+	s.sample(l.now, granted.Err)
 }
 
 // check counts the leases in r, and records a violation for each lease whose keys did not expire
-// correctly. deleted holds the deletes that a watch saw, by key, and up the periods in which a
-// leader provably served.
-func (r *Leases) check(all []lease, deleted map[string]deletion, up uptime) {
+// correctly. up holds the periods in which a leader provably served.
+func (r *Leases) check(all []lease, log *changeLog, up uptime) {
 	for i := range all {
 		s := &all[i]
 		r.Granted++
@@ -117,17 +183,25 @@ func (r *Leases) check(all []lease, deleted map[string]deletion, up uptime) {
 		} else if s.revoked > 0 {
 			r.Revoked++
 		}
-		if err := s.verify(deleted, up); err != nil {
+		if err := s.verify(log, up); err != nil {
 			r.addViolation(fmt.Errorf("lease %d with a TTL of %v %w", s.id, s.ttl, err))
+		} else if s.automatic && s.lost > 0 {
+			r.skip("leases lost despite keep-alives")
+		} else if !s.automatic && s.lastSeen-s.acked > s.lifetimeMax() {
+			r.skip("late expiries without a steady leader")
 		}
 	}
 }
 
+// lifetimeMax returns for how long leaders may serve between the last acknowledged keep-alive and
+// the expiry.
+func (s *lease) lifetimeMax() time.Duration { return time.Duration(1+s.unanswered)*s.ttl + expirySlack }
+
 // verify checks that the lease's keys were deleted atomically, that it did not expire early or
-// late, and that its keys did not reappear. deleted holds the deletes that a watch saw, by key. up
-// holds the periods in which a leader provably served, which alone count towards a late expiry.
-func (s *lease) verify(deleted map[string]deletion, up uptime) error {
-	a, b := deleted[s.prefix+"a"], deleted[s.prefix+"b"]
+// late, that its keys did not reappear, and that its holder knew when it was lost. up holds the
+// periods in which a leader provably served, which alone count towards a late expiry.
+func (s *lease) verify(log *changeLog, up uptime) error {
+	a, b := log.deleted[s.prefix+"a"], log.deleted[s.prefix+"b"]
 	if a.revision != b.revision {
 		return fmt.Errorf("lost only one of its keys at revision %d",
 			cmp.Or(min(a.revision, b.revision), max(a.revision, b.revision)))
@@ -139,15 +213,22 @@ func (s *lease) verify(deleted map[string]deletion, up uptime) error {
 		}
 	}
 	switch {
-	case ended > 0 && ended < s.sent+s.ttl-s.ttl/policy.LeaseDrift && (s.revoking == 0 || ended < s.revoking):
+	case ended > 0 && ended < earliestExpiry(s.sent, s.ttl) && (s.revoking == 0 || ended < s.revoking):
 		return fmt.Errorf(
 			"ended early: its last acknowledged grant or keep-alive was sent at %.3f s, and it was gone at %.3f s",
 			s.sent.Seconds(), ended.Seconds())
 	case ended > 0 && s.lastSeen > ended:
 		return fmt.Errorf("had ended at %.3f s, and its keys were read at %.3f s",
 			ended.Seconds(), s.lastSeen.Seconds())
+	case ended > 0 && s.relied >= ended:
+		return fmt.Errorf("had ended at %.3f s, and its holder relied on it at %.3f s",
+			ended.Seconds(), s.relied.Seconds())
+	case s.automatic && s.lost > 0 && s.lost < earliestExpiry(s.sent, s.ttl):
+		return fmt.Errorf("was requested at %.3f s, and reported lost at %.3f s", s.sent.Seconds(), s.lost.Seconds())
+	case s.absent > 0 && log.provesPresent(s.prefix+"a", s.created, s.absent):
+		return fmt.Errorf("had no keys at revision %d, but no watcher saw their delete", s.absent)
 	}
-	if counted := up.between(s.acked, s.lastSeen); counted > time.Duration(1+s.unanswered)*s.ttl+expirySlack {
+	if counted := up.between(s.acked, s.lastSeen); !s.automatic && counted > s.lifetimeMax() {
 		return fmt.Errorf(
 			"ended late: last renewed at %.3f s, it had keys at %.3f s, after leaders had served for %.3f s",
 			s.acked.Seconds(), s.lastSeen.Seconds(), counted.Seconds())

@@ -5,7 +5,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"slices"
+	"math"
 	"sync"
 	"time"
 
@@ -44,6 +44,12 @@ type Options struct {
 	// the watches run then, because etcd's history format allows no revisions that its own clients
 	// did not create.
 	EtcdAPI bool
+	// Compactions is true if other clients compact the history. A gap in the change log is then
+	// expected, and only counted. Otherwise the watches are "not checked".
+	Compactions bool
+	// StoredValue, if set, returns the form in which the other clients store a value of their
+	// history.
+	StoredValue func(string) string
 }
 
 // Load is the running workload of watchers, lease holders and lock holders.
@@ -60,17 +66,20 @@ type Load struct {
 	stopWorking, stopRunning context.CancelFunc
 	workers, logger          sync.WaitGroup
 
+	probes []probe // only probeLeaders uses it while the load runs
+
 	mu     sync.Mutex
 	report Report
-	probes []probe
 	leases []lease
 	holds  []lockHold
 	open   map[*watch]struct{} // watches that have not been verified yet
 	final  bool                // the change log has every acknowledged write
 
 	healed time.Duration // when Finish was called
-	// lastAcquireRequest holds, for each lock, when its latest successful acquire was requested.
-	lastAcquireRequest [locks]time.Duration
+	// reached holds the time of each goal's latest success. For a lock it is the time of the
+	// request.
+	reached  [goals]time.Duration
+	timedOut bool // Finish has waited in vain for the goals
 }
 
 // Start opens the watch that records every change to the store, and then starts the workers that
@@ -91,7 +100,7 @@ func Start(ctx context.Context, o Options) (*Load, error) {
 	}
 	logging, watching, retrying, once := l.clients[0], l.clients[1], l.clients[2], l.clients[3]
 	batches := logging.WatchBatches(l.running, nil, client.WithPrevious())
-	l.logger.Go(func() { l.recordLog(batches) })
+	l.logger.Go(func() { l.recordLog(logging, batches) })
 	l.startWorkers("watcher", watchers, func(r *round) { l.runWatch(r, watching) })
 	if o.EtcdAPI {
 		return l, nil
@@ -164,9 +173,9 @@ func pollUntil(ctx context.Context, holds func() bool) bool {
 }
 
 // Finish stops the load. Call it after the cluster has healed and the other clients have stopped.
-// If leases and locks are in use, it first waits until a lease has expired and each lock has been
-// acquired again, because a short run would otherwise have too little to check. It then waits until
-// the watches have caught up. Each wait is bounded by timeout.
+// It first waits until each kind of call has succeeded and each lock has been acquired again,
+// because a short run would otherwise have too little to check. It then waits until the watches
+// have caught up. Each wait is bounded by timeout.
 func (l *Load) Finish(timeout time.Duration) {
 	defer l.stop()
 	l.withLock(func() { l.healed = l.now() })
@@ -175,9 +184,9 @@ func (l *Load) Finish(timeout time.Duration) {
 	pollUntil(ctx, func() bool {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		return l.o.EtcdAPI || l.report.Locks.Accepted > 0 && l.locksAreLive() &&
-			slices.ContainsFunc(l.leases, func(s lease) bool { return s.hasExpired() })
+		return len(l.missedGoals()) == 0
 	})
+	l.timedOut = errors.Is(ctx.Err(), context.DeadlineExceeded)
 	l.stopWorking()
 
 	ctx, cancel = context.WithTimeout(l.running, timeout)
@@ -191,29 +200,39 @@ func (l *Load) Finish(timeout time.Duration) {
 	case <-stopped:
 	case <-ctx.Done():
 	}
-	var last client.Item
-	read := pollUntil(ctx, func() bool {
-		var err error
-		last, err = l.clients[0].Get(ctx, []byte(probeKey))
-		return err == nil
+	newest := unknownRevision
+	final := pollUntil(ctx, func() bool {
+		if newest == unknownRevision {
+			newest = l.newestRevision(ctx, l.clients[0])
+		}
+		return l.log.revision() >= newest
 	})
-	final := read && pollUntil(ctx, func() bool { return l.log.revision() >= last.Revision })
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.final = final; final || !errors.Is(ctx.Err(), context.DeadlineExceeded) {
+	l.final = final
+	if final || !errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return
 	}
-	for w := range l.open {
-		l.report.Watches.addViolation(fmt.Errorf(
+	l.report.Watches.Stalled = true
+	for w := range l.open { // max makes the choice repeatable
+		l.report.Watches.Reason = max(l.report.Watches.Reason, fmt.Sprintf(
 			"%v is still at revision %d and the watcher of all keys at %d, %v after the load",
 			w, w.reached.Load(), l.log.revision(), timeout))
 	}
-	if read {
-		l.report.Watches.addViolation(fmt.Errorf(
-			"the watcher of all keys is still at revision %d of %d, %v after the load",
-			l.log.revision(), last.Revision, timeout))
+}
+
+// unknownRevision is the result of a read that has failed. As an upper bound it permits everything.
+const unknownRevision = uint64(math.MaxUint64)
+
+// newestRevision returns the store's revision according to a linearizable read, or unknownRevision.
+func (l *Load) newestRevision(ctx context.Context, c *client.Client) uint64 {
+	item, err := c.Get(ctx, []byte(probeKey))
+	l.checkError(&l.report.Watches.Findings, err)
+	if err != nil {
+		return unknownRevision
 	}
+	return item.Revision
 }
 
 func (l *Load) stop() {
@@ -234,27 +253,32 @@ func (l *Load) Check(h *history.History) (Report, map[int]uint64) {
 	if l.o.EtcdAPI {
 		offset = 1
 	}
-	p := newReplay(h, l.log.events, offset)
-	err := p.run(l.final)
+	p := newReplay(h, l.log.beforeGaps(), offset)
+	if l.o.StoredValue != nil {
+		p.stored = l.o.StoredValue
+	}
+	err := p.run(l.final && len(l.log.gaps) == 0)
 	if err == nil && h.Origin.Revisions == history.Contract {
 		err = p.checkResults()
 		r.Watches.Mismatch = err != nil
 	}
 	r.Watches.addViolation(err)
 	r.Watches.Writes = p.compared
-	r.Leases.check(l.leases, l.log.deleted, uptimeOf(l.probes))
+	r.Leases.check(l.leases, &l.log, uptimeOf(l.probes))
 	r.Locks.check(l.holds, &l.log)
 
-	all := []*Findings{&r.Watches.Findings, &r.Leases.Findings, &r.Locks.Findings}
-	for _, f := range all {
-		f.requireEvidence(l.final, "the watcher of all keys did not reach the end of the run")
+	for _, g := range l.missedGoals() {
+		f := r.findingsOf(g)
+		f.requireEvidence(false, goalReasons[min(g, lockAcquired)])
+		f.Stalled = f.Stalled || l.timedOut
 	}
-	r.Watches.requireEvidence(r.Watches.Writes > 0, "no recorded write was watched")
-	r.Leases.requireEvidence(r.Leases.Expired > 0, "no lease expired")
-	r.Locks.requireEvidence(r.Locks.Accepted > 0, "no holder of a lock wrote")
-	r.Locks.requireEvidence(l.locksAreLive(),
-		"a lock could not be taken after healing: it is stuck, or the machine is too busy")
-	for _, f := range all {
+	if len(l.log.gaps) == 0 || !l.o.Compactions {
+		r.Watches.requireEvidence(len(l.log.gaps) == 0,
+			"the watcher of all keys fell behind the store's history: lower --rate")
+		r.Watches.requireEvidence(r.Watches.Writes > 0, "no recorded write was watched")
+	}
+	for _, f := range []*Findings{&r.Watches.Findings, &r.Leases.Findings, &r.Locks.Findings} {
+		f.requireEvidence(l.final, "the watcher of all keys did not reach the end of the run")
 		f.setVerdict()
 	}
 	if l.o.EtcdAPI {

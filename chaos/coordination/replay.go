@@ -23,6 +23,7 @@ type replay struct {
 	offset uint64
 	keys   []string // the keys of all events, sorted
 	state  map[string]item
+	stored func(string) string // see Options.StoredValue
 
 	acknowledged map[uint64]int // by revision: the index of the operation that reported creating it
 	// uncertain holds the indexes of the operations that may have written without reporting that
@@ -40,7 +41,7 @@ type replay struct {
 func newReplay(h *history.History, events []event, offset uint64) *replay {
 	p := &replay{
 		h: h, events: events, offset: offset, state: map[string]item{}, acknowledged: map[uint64]int{},
-		candidates: map[uint64][]int{}, guess: map[int]uint64{},
+		candidates: map[uint64][]int{}, guess: map[int]uint64{}, stored: func(v string) string { return v },
 	}
 	last := uint64(0)
 	for _, e := range events {
@@ -147,7 +148,12 @@ func (p *replay) run(final bool) error {
 func (p *replay) checkResults() error {
 	h := *p.h
 	h.Operations = slices.Clone(h.Operations)
-	forget := func(o *history.Operation) { o.Outcome, o.Revision, o.Return = history.Unknown, 0, history.Forever }
+	forget := func(o *history.Operation) {
+		o.Outcome, o.Revision, o.Return = history.Unknown, 0, history.Forever
+		if t := o.Transaction; t != nil {
+			o.Transaction = &history.Transaction{Kind: t.Kind, Compares: t.Compares, Then: t.Then, Else: t.Else}
+		}
+	}
 	for _, candidates := range p.candidates {
 		for _, i := range candidates {
 			forget(&h.Operations[i])
@@ -256,7 +262,7 @@ func (p *replay) evalCompare(c history.Compare) bool {
 	number, operand := was.modified, p.nativeRevision(uint64(c.Number))
 	switch c.Target {
 	case history.KeyValue:
-		return was.version > 0 && was.value == maphash.String(hashSeed, c.Value)
+		return was.version > 0 && was.value == maphash.String(hashSeed, p.stored(c.Value))
 	case history.Version:
 		number, operand = was.version, uint64(c.Number)
 	}
@@ -273,7 +279,7 @@ func (p *replay) stepEvents(events []event, s *history.Step, at uint64) []event 
 	case history.Put:
 		was := p.state[s.Key]
 		return append(events, event{
-			s.Key, at, item{maphash.String(hashSeed, s.Value), cmp.Or(was.created, at), at, was.version + 1},
+			s.Key, at, item{maphash.String(hashSeed, p.stored(s.Value)), cmp.Or(was.created, at), at, was.version + 1},
 			was.digest(),
 		})
 	case history.Delete:

@@ -3,6 +3,8 @@ package coordination
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
@@ -24,6 +26,12 @@ type Findings struct {
 	Verdict    string   `json:"verdict"`
 	Reason     string   `json:"reason,omitempty"`
 	Violations []string `json:"violations,omitempty"`
+	// Stalled is true if the check lacks evidence although Load.Finish waited for it, on a healed
+	// cluster, for its entire timeout. In real time a busy machine can cause that. In virtual time
+	// it is a fault of the store.
+	Stalled bool `json:"stalled,omitempty"`
+	// Skipped counts what the check could not verify, by kind. It does not affect the verdict.
+	Skipped map[string]int `json:"not_checked,omitempty"`
 }
 
 // The values of Findings.Verdict.
@@ -54,6 +62,9 @@ type Leases struct {
 	KeepAlives int `json:"keep_alives"`
 	Expired    int `json:"expired"`
 	Revoked    int `json:"revoked"`
+	// Unwarned counts the leases that expired before their channel Lease.Lost was closed. In real
+	// time a busy machine can cause that.
+	Unwarned int `json:"unwarned,omitempty"`
 }
 
 // Locks is the result of the lock check, with counts of acquisitions and fenced writes.
@@ -91,6 +102,11 @@ func (r *Report) Rows() []Row {
 	}
 	for i := range rows {
 		rows[i].Detail = cmp.Or(rows[i].Reason, rows[i].Detail)
+		separator := "; not checked: "
+		for _, what := range slices.Sorted(maps.Keys(rows[i].Skipped)) {
+			rows[i].Detail += fmt.Sprintf("%s%s (%s)", separator, what, n(rows[i].Skipped[what]))
+			separator = ", "
+		}
 	}
 	return rows
 }
@@ -109,6 +125,14 @@ func (f *Findings) requireEvidence(shown bool, otherwise string) {
 	if !shown && f.Reason == "" {
 		f.Reason = otherwise
 	}
+}
+
+// skip counts one thing that the check could not verify.
+func (f *Findings) skip(what string) {
+	if f.Skipped == nil {
+		f.Skipped = map[string]int{}
+	}
+	f.Skipped[what]++
 }
 
 func (f *Findings) setVerdict() {

@@ -43,7 +43,10 @@ func (l *Load) probeLeaders(c *client.Client) {
 			continue
 		}
 		if term = s.GetTerm(); failed == nil && term == p.term {
-			l.withLock(func() { l.probes = append(l.probes, p) })
+			l.probes = append(l.probes, p)
+			if last := l.probes[max(len(l.probes), 2)-2:]; len(uptimeOf(last)[0]) == 2 {
+				l.reach(leaderProbed)
+			}
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
-	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
 const (
@@ -25,33 +25,63 @@ const (
 	futureRevisionsMax = 200
 )
 
-// recordLog consumes the watch on all keys and builds the change log. Nothing can be verified
-// without the log, so the load stops when this watch fails.
-func (l *Load) recordLog(batches iter.Seq2[client.WatchBatch, error]) {
+// recordLog builds the change log from batches, the watch on all keys. If that watch is compacted
+// or can't be opened, recordLog opens another. After a violation it stops the load.
+func (l *Load) recordLog(c *client.Client, batches iter.Seq2[client.WatchBatch, error]) {
 	defer l.stopRunning()
 	counts := &l.report.Watches
 	l.withLock(func() { counts.Watchers++ })
-	for from, err := range batches {
-		b := batchOf(from)
-		switch {
-		case err == nil:
-			err = l.log.add(b, l.now())
-		case l.running.Err() != nil:
-			return
-		case isCompacted(err, l.log.revision()+1):
-			l.withLock(func() {
-				counts.Reason = "the watcher of all keys fell behind the store's history: lower --rate"
-			})
-			return
-		default:
-			err = fmt.Errorf("ended after revision %d: %w", l.log.revision(), err)
-		}
-		if err != nil {
+	for {
+		if err := l.recordWatch(c, batches); err != nil {
 			l.withLock(func() { counts.addViolation(fmt.Errorf("the watcher of all keys %w", err)) })
 			return
 		}
-		l.withLock(func() { counts.countBatch(b) })
+		if !wait.For(l.running, pollInterval) {
+			return
+		}
+		batches = c.WatchBatches(l.running, nil, client.WithPrevious(), client.Since(l.log.revision()+1))
 	}
+}
+
+// recordWatch adds the batches of one watch to the change log, and returns the first violation.
+func (l *Load) recordWatch(c *client.Client, batches iter.Seq2[client.WatchBatch, error]) error {
+	established := false
+	for b, err := range joinBatches(batches) {
+		switch {
+		case err == nil:
+			established = true
+			l.withLock(func() { l.report.Watches.countBatch(b) })
+			if err := l.log.add(b, l.now()); err != nil {
+				return err
+			}
+		case l.running.Err() != nil:
+		case errors.Is(err, client.ErrCompacted):
+			oldest, err := verifyCompacted(err, l.log.revision()+1, l.readFloor(c))
+			if err != nil {
+				return err
+			}
+			l.log.skipTo(oldest)
+			l.withLock(func() { l.report.Watches.skip("gaps in the watch of all keys") })
+		case established || isPermanent(err):
+			return fmt.Errorf("ended after revision %d: %w", l.log.revision(), err)
+		}
+	}
+	return nil
+}
+
+// readFloor returns an upper bound on the oldest readable revision, according to linearizable
+// reads. If they fail, it counts the compaction as not checked, and returns unknownRevision.
+func (l *Load) readFloor(c *client.Client) uint64 {
+	_, err := c.Range(l.running, []byte(probeKey), client.AtRevision(1))
+	refused, _ := errors.AsType[*client.RefusedError](err)
+	switch {
+	case err == nil:
+		return 1
+	case errors.Is(err, client.ErrCompacted):
+		return min(refused.OldestRevision, l.newestRevision(l.running, c))
+	}
+	l.withLock(func() { l.report.Watches.skip("claims of a compaction") })
+	return unknownRevision
 }
 
 func (w *Watches) countBatch(b batch) {
@@ -69,6 +99,10 @@ type watch struct {
 	node              string // pins the watch to a node; if empty, the client fails over
 	known             uint64 // a revision that existed before the watch was opened
 
+	// newest is the store's revision after a watch from the current revision was opened. floor is
+	// the result of Load.readFloor after the watch failed as compacted.
+	newest, floor uint64
+
 	batches []batch
 	reached atomic.Uint64 // the highest revision of the batches
 }
@@ -80,13 +114,21 @@ func (w *watch) String() string {
 	return fmt.Sprintf("a watcher of %q from revision %d", w.prefix, w.since)
 }
 
-func (l *Load) randomWatch(r *round) *watch {
+// randomWatch returns a watch with the start that kind names.
+func (l *Load) randomWatch(r *round, kind goal) *watch {
 	w := &watch{
-		prefix: pick(r, "", "hot-", "hot-00", "key-", "key-001", "pair-", ownPrefix), previous: r.Below(2) == 0,
+		prefix: pick(r, "hot-", "hot-00", "key-", "key-001", "pair-", ownPrefix), previous: r.Below(2) == 0,
 		known: l.log.revision(),
 	}
-	w.since = pick(r, 0, w.known+1-min(w.known, uint64(r.Below(pastRevisionsMax))),
-		w.known+1+uint64(r.Below(futureRevisionsMax)))
+	if r.worker >= watchers/2 && r.Below(4) == 0 { // the other workers ensure the goals
+		w.prefix = ""
+	}
+	switch kind {
+	case watchFromPast:
+		w.since = w.known + 1 - min(w.known, uint64(1+r.Below(pick(r, 10, pastRevisionsMax))))
+	case watchFromFuture:
+		w.since = w.known + 1 + uint64(r.Below(futureRevisionsMax))
+	}
 	filter := r.Below(8)
 	w.noPuts, w.noDeletes = filter == 0, filter == 1
 	if r.Below(3) == 0 { // pin some watches, since by default a client has them all on one node
@@ -115,7 +157,11 @@ func (w *watch) matches(e event) bool {
 
 // runWatch runs a random watch for a random time, and verifies its events.
 func (l *Load) runWatch(r *round, c *client.Client) {
-	w, length := l.randomWatch(r), r.duration(time.Second, watchTimeMax)
+	kind := goal(r.worker) % (watchFromFuture + 1)
+	w, length := l.randomWatch(r, kind), r.duration(time.Second, watchTimeMax)
+	if kind == watchFromPast && w.known == 0 {
+		return
+	}
 	l.withLock(func() { l.open[w] = struct{}{} })
 	defer l.withLock(func() { delete(l.open, w) })
 
@@ -138,30 +184,41 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 		}
 	})
 	var ended error
-	for b, err := range c.WatchBatches(ctx, []byte(w.prefix), w.options()...) {
+	for b, err := range joinBatches(c.WatchBatches(ctx, []byte(w.prefix), w.options()...)) {
 		if err != nil {
 			if ctx.Err() == nil {
 				ended = err
 			}
 			break
 		}
-		w.batches = append(w.batches, batchOf(b))
-		w.reached.Store(max(w.reached.Load(), b.Revision))
+		if len(w.batches) == 0 && w.prefix != "" {
+			l.reach(kind)
+		}
+		if len(w.batches) == 0 && kind == watchFromNow {
+			w.newest = l.newestRevision(l.running, c)
+		}
+		w.batches = append(w.batches, b)
+		w.reached.Store(max(w.reached.Load(), b.revision))
 	}
 	cancel()
 	timer.Wait()
-	if len(w.batches) == 0 && !isPermanent(ended) { // no node served the watch
+	counts := &l.report.Watches
+	if errors.Is(ended, client.ErrCompacted) {
+		w.floor = l.readFloor(c)
+	}
+	if len(w.batches) == 0 && !isPermanent(ended) {
+		l.withLock(func() { counts.skip("watches that no node served") })
 		return
 	}
 
 	reached := w.reached.Load()
 	if reached >= w.since && !pollUntil(l.running, func() bool { return l.log.revision() >= reached }) {
+		l.withLock(func() { counts.skip("watches ahead of the watch of all keys") })
 		return
 	}
 	err := w.verify(&l.log, ended)
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	counts := &l.report.Watches
 	counts.Watchers++
 	for _, b := range w.batches {
 		counts.countBatch(b)
@@ -186,7 +243,11 @@ func (w *watch) verify(log *changeLog, ended error) error {
 		if complete < w.known {
 			return fmt.Errorf("began in the past, at revision %d", complete)
 		}
+		if complete > w.newest {
+			return fmt.Errorf("began after revision %d, but a later read found the store at %d", complete, w.newest)
+		}
 	}
+	isInGap := func(e event) bool { return !log.covers(e.revision, e.revision) }
 	rest := log.since(complete + 1)
 	for _, b := range w.batches {
 		if err := b.checkOrder(complete); err != nil {
@@ -201,21 +262,19 @@ func (w *watch) verify(log *changeLog, ended error) error {
 				want = append(want, e)
 			}
 		}
-		if err := firstDifference(b.events, want); err != nil {
+		if err := firstDifference(slices.DeleteFunc(slices.Clone(b.events), isInGap), want); err != nil {
 			return fmt.Errorf("%w, in the batch up to revision %d", err, b.revision)
 		}
 	}
+	if errors.Is(ended, client.ErrCompacted) {
+		_, err := verifyCompacted(ended, complete+1, w.floor)
+		return err
+	}
 	// A watch that is pinned to a node may fail when that node does.
-	if ended != nil && !isCompacted(ended, complete+1) && (w.node == "" || isPermanent(ended)) {
+	if ended != nil && (w.node == "" || isPermanent(ended)) {
 		return fmt.Errorf("ended after revision %d: %w", complete, ended)
 	}
 	return nil
-}
-
-// isPermanent reports whether a watch was refused for a reason that no retry on any node can fix.
-func isPermanent(err error) bool {
-	var refused *client.RefusedError
-	return errors.As(err, &refused) && refused.Cause == nil && refused.Reason.Next() == policy.Stop
 }
 
 // firstDifference returns an error that describes the first difference between got and want.

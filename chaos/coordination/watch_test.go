@@ -60,7 +60,6 @@ func TestAWatcherMustDeliverItsPartOfTheLog(t *testing.T) {
 		"twice in a batch":   {1, []batch{upTo(1, a, a)}, nil, "one event too many"},
 		"out of order":       {1, []batch{upTo(2, b, c, a)}, nil, "after the put of k3"},
 		"split silently":     {1, []batch{upTo(2, a, b), upTo(2, c)}, nil, "missed the put of k3"},
-		"split needlessly":   {2, []batch{{1, []event{b}, true}}, nil, "revision 2 split"},
 		"early progress":     {3, []batch{upTo(4), upTo(4, d)}, nil, "missed the delete of k1"},
 		"before its start":   {4, []batch{upTo(2, b, c)}, nil, "got the put of k2"},
 		"beyond its batch":   {1, []batch{upTo(0, a)}, nil, "ends at revision 0"},
@@ -69,11 +68,29 @@ func TestAWatcherMustDeliverItsPartOfTheLog(t *testing.T) {
 		"wrong previous":     {4, []batch{upTo(4, event{key: "k1", revision: 4})}, nil, "previous value"},
 		"now is in the past": {0, []batch{upTo(1)}, nil, "began in the past"},
 		"falsely compacted":  {3, nil, oldest(1), "ended after revision 2"},
+		"skips its start":    {0, []batch{upTo(4)}, nil, "a later read found the store at 3"},
+		"beyond the floor":   {1, nil, oldest(1000), "no compaction beyond 3"},
 		"gives up":           {1, []batch{upTo(1, a)}, errors.New("broken"), "broken"},
 	} {
-		w := &watch{prefix: "k", previous: true, known: 2, since: one.since, batches: one.batches}
+		w := &watch{prefix: "k", previous: true, known: 2, newest: 3, floor: 3, since: one.since, batches: one.batches}
 		requireFinding(t, one.want, w.verify(log, one.ended), name)
 	}
+}
+
+func TestBatchesThatShareARevisionAreJoined(t *testing.T) {
+	part := func(revision uint64, more bool) client.WatchBatch {
+		return client.WatchBatch{Revision: revision, More: more, Changes: make([]client.Change, 1)}
+	}
+	parts := func(yield func(client.WatchBatch, error) bool) {
+		_ = yield(part(0, true), nil) && yield(part(1, false), nil) && yield(part(2, false), nil)
+	}
+	var sizes []int
+	for b, err := range joinBatches(parts) {
+		require.NoError(t, err)
+		sizes = append(sizes, len(b.events))
+		require.EqualValues(t, len(sizes), b.revision)
+	}
+	require.Equal(t, []int{2, 1}, sizes)
 }
 
 func TestTheLogHasEveryRevisionOnce(t *testing.T) {

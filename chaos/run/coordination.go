@@ -19,6 +19,9 @@ func (r *run) startCoordination(ctx context.Context) (err error) {
 			o.Addresses = append(o.Addresses, a.GRPC)
 			o.TLS, o.Token = a.TLS, a.Token
 		}
+		if d, ok := r.o.Driver.(interface{ ConfigureCoordination(*coordination.Options) }); ok {
+			d.ConfigureCoordination(&o) // the simulator's driver
+		}
 		r.coordination, err = coordination.Start(ctx, o)
 	}
 	return err

@@ -280,6 +280,7 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 		Recorder: r.recorder, Timeline: r.timeline, Seed: r.o.Plan.Seed, Clients: r.o.Clients, Rate: r.o.Rate,
 		Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.keyPrefix(), OpenWay: r.o.OpenWay})
 	if err != nil {
+		cancelCoordination()
 		r.finishCoordination()
 		if ctx.Err() != nil || errors.Is(err, driver.ErrBroken) {
 			r.unchecked("the clients did not start: %v", err)
