@@ -11,7 +11,7 @@
 // result shows a revision that no known write has, one of them created that revision. If a result
 // lacks a key that should exist, one of them deleted the key, at a revision that is still free. The
 // few writes that fit at several revisions are placed by a backtracking search, within a budget
-// (search.go).
+// (search.go). If that gives up, a random walk gets the rest of the budget (local_search.go).
 package versions
 
 import (
@@ -66,6 +66,8 @@ func CheckGuess(h *history.History, budget search.Budget, guess map[int]uint64) 
 	if why := c.checkInvariants(); why != nil {
 		return Result{Verdict: verdict.Violation, Contradiction: why}
 	}
+	reserved := max(0, budget.Steps/localSearchShare)
+	c.budget.Steps -= reserved
 	bad, certain := c.replayWithRepairs()
 	r := Result{Searched: c.steps > int64(len(c.events)+len(c.unknown)+len(c.claims))}
 	switch {
@@ -78,6 +80,14 @@ func CheckGuess(h *history.History, budget search.Budget, guess map[int]uint64) 
 		c.ignoreClaims, c.guesses = true, nil
 		c.rewind(0)
 		if c.searchExhaustively(0) {
+			bad, r.Contradiction = nil, nil
+		}
+	}
+	if c.exhausted && reserved > 0 && c.budgetEnd() == search.StepsSpent {
+		spent := c.steps
+		c = newChecker(h, budget)
+		c.steps = spent
+		if c.searchLocally() {
 			bad, r.Contradiction = nil, nil
 		}
 	}

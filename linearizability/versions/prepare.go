@@ -49,6 +49,8 @@ type unknownWrite struct {
 	op       int32
 	floor    uint64
 	revision uint64 // the revision at which it is placed; 0: not placed
+	// withdrawn is the step at which searchLocally last undid the write, or 0.
+	withdrawn int64
 }
 
 // change is whether an operation changed any key, as far as its own result shows.

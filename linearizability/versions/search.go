@@ -43,7 +43,7 @@ func (c *checker) replayWithRepairs() (bad *conflict, certain bool) {
 		if c.next > reached {
 			best, reached = slices.Clone(c.guesses), c.next
 		}
-		options := c.repairOptions(bad)
+		options := c.repairOptions(bad, revisionsPerWrite)
 		repairs = append(repairs, repair{options: options})
 		if c.countSteps(int64(len(c.unknown) + len(options))); c.exhausted {
 			return nil, false
@@ -82,15 +82,16 @@ func (c *checker) nextRepair(repairs *[]repair) bool {
 }
 
 // repairOptions returns the placements (a write of unknown outcome, and a revision for it) that may
-// fix the conflict between a result and the replay, the likeliest first.
-func (c *checker) repairOptions(bad *conflict) []placement {
+// fix the conflict between a result and the replay, the likeliest first. Each write is offered
+// at most the given number of revisions.
+func (c *checker) repairOptions(bad *conflict, revisions int) []placement {
 	var all []placement
 	for _, i := range c.candidateWrites(bad.lo, bad.hi, bad.fix) {
 		if c.unknown[i].revision != 0 {
 			continue
 		}
 		at := max(bad.low, c.unknown[i].floor)
-		for range revisionsPerWrite {
+		for range revisions {
 			if at = c.nextFreeRevision(at + 1); at > bad.high {
 				break
 			}

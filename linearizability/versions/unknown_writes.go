@@ -187,9 +187,11 @@ func boolToInt(b bool) int {
 func (c *checker) placeClaimed(claims []claim) *conflict {
 	at := claims[0].revision
 	candidates := c.candidateWrites(claims[0].key, claims[0].key+1, fixByPut)
-	// Try the most recently invoked write first: most writes take effect soon or never.
+	// Try the most recently invoked write first: most writes take effect soon or never. If a
+	// result lacks the value, several writes may fit, so one that was withdrawn comes last.
 	slices.SortFunc(candidates, func(a, b int32) int {
-		return cmp.Or(cmp.Compare(c.unknown[b].floor, c.unknown[a].floor), cmp.Compare(a, b))
+		x, y := &c.unknown[a], &c.unknown[b]
+		return cmp.Or(cmp.Compare(x.withdrawn, y.withdrawn), cmp.Compare(y.floor, x.floor), cmp.Compare(a, b))
 	})
 	for _, i := range candidates {
 		if c.unknown[i].revision == 0 && c.unknown[i].floor < at && c.tryPlace(i, at, claims) {
