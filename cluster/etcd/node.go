@@ -12,10 +12,10 @@ import (
 	"google.golang.org/grpc/metadata"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/internal/lockpb"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+	"github.com/lockstepdb/lockstep/internal/lib/lockpb"
 	"github.com/lockstepdb/lockstep/kv"
 )
 

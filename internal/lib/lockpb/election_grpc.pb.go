@@ -2,7 +2,7 @@
 // versions:
 // - protoc-gen-go-grpc v1.6.2
 // - protoc             (unknown)
-// source: lockstep/cluster/internal/lockpb/election.proto
+// source: lockstep/internal/lib/lockpb/election.proto
 
 package lockpb
 
@@ -289,5 +289,5 @@ var Election_ServiceDesc = grpc.ServiceDesc{
 			ServerStreams: true,
 		},
 	},
-	Metadata: "lockstep/cluster/internal/lockpb/election.proto",
+	Metadata: "lockstep/internal/lib/lockpb/election.proto",
 }

@@ -2,7 +2,7 @@
 // versions:
 // 	protoc-gen-go v1.36.12
 // 	protoc        (unknown)
-// source: lockstep/cluster/internal/lockpb/election.proto
+// source: lockstep/internal/lib/lockpb/election.proto
 
 package lockpb
 
@@ -37,7 +37,7 @@ type LeaderKey struct {
 
 func (x *LeaderKey) Reset() {
 	*x = LeaderKey{}
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[0]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[0]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -49,7 +49,7 @@ func (x *LeaderKey) String() string {
 func (*LeaderKey) ProtoMessage() {}
 
 func (x *LeaderKey) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[0]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[0]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -62,7 +62,7 @@ func (x *LeaderKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaderKey.ProtoReflect.Descriptor instead.
 func (*LeaderKey) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_election_proto_rawDescGZIP(), []int{0}
+	return file_lockstep_internal_lib_lockpb_election_proto_rawDescGZIP(), []int{0}
 }
 
 func (x *LeaderKey) GetName() []byte {
@@ -104,7 +104,7 @@ type CampaignRequest struct {
 
 func (x *CampaignRequest) Reset() {
 	*x = CampaignRequest{}
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[1]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[1]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -116,7 +116,7 @@ func (x *CampaignRequest) String() string {
 func (*CampaignRequest) ProtoMessage() {}
 
 func (x *CampaignRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[1]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[1]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -129,7 +129,7 @@ func (x *CampaignRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CampaignRequest.ProtoReflect.Descriptor instead.
 func (*CampaignRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_election_proto_rawDescGZIP(), []int{1}
+	return file_lockstep_internal_lib_lockpb_election_proto_rawDescGZIP(), []int{1}
 }
 
 func (x *CampaignRequest) GetName() []byte {
@@ -163,7 +163,7 @@ type CampaignResponse struct {
 
 func (x *CampaignResponse) Reset() {
 	*x = CampaignResponse{}
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[2]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -175,7 +175,7 @@ func (x *CampaignResponse) String() string {
 func (*CampaignResponse) ProtoMessage() {}
 
 func (x *CampaignResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[2]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -188,7 +188,7 @@ func (x *CampaignResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CampaignResponse.ProtoReflect.Descriptor instead.
 func (*CampaignResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_election_proto_rawDescGZIP(), []int{2}
+	return file_lockstep_internal_lib_lockpb_election_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *CampaignResponse) GetHeader() *etcdserverpb.ResponseHeader {
@@ -215,7 +215,7 @@ type ProclaimRequest struct {
 
 func (x *ProclaimRequest) Reset() {
 	*x = ProclaimRequest{}
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[3]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -227,7 +227,7 @@ func (x *ProclaimRequest) String() string {
 func (*ProclaimRequest) ProtoMessage() {}
 
 func (x *ProclaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[3]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -240,7 +240,7 @@ func (x *ProclaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProclaimRequest.ProtoReflect.Descriptor instead.
 func (*ProclaimRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_election_proto_rawDescGZIP(), []int{3}
+	return file_lockstep_internal_lib_lockpb_election_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *ProclaimRequest) GetLeader() *LeaderKey {
@@ -266,7 +266,7 @@ type ProclaimResponse struct {
 
 func (x *ProclaimResponse) Reset() {
 	*x = ProclaimResponse{}
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[4]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -278,7 +278,7 @@ func (x *ProclaimResponse) String() string {
 func (*ProclaimResponse) ProtoMessage() {}
 
 func (x *ProclaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[4]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -291,7 +291,7 @@ func (x *ProclaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProclaimResponse.ProtoReflect.Descriptor instead.
 func (*ProclaimResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_election_proto_rawDescGZIP(), []int{4}
+	return file_lockstep_internal_lib_lockpb_election_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *ProclaimResponse) GetHeader() *etcdserverpb.ResponseHeader {
@@ -310,7 +310,7 @@ type LeaderRequest struct {
 
 func (x *LeaderRequest) Reset() {
 	*x = LeaderRequest{}
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[5]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -322,7 +322,7 @@ func (x *LeaderRequest) String() string {
 func (*LeaderRequest) ProtoMessage() {}
 
 func (x *LeaderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[5]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -335,7 +335,7 @@ func (x *LeaderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaderRequest.ProtoReflect.Descriptor instead.
 func (*LeaderRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_election_proto_rawDescGZIP(), []int{5}
+	return file_lockstep_internal_lib_lockpb_election_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *LeaderRequest) GetName() []byte {
@@ -355,7 +355,7 @@ type LeaderResponse struct {
 
 func (x *LeaderResponse) Reset() {
 	*x = LeaderResponse{}
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[6]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -367,7 +367,7 @@ func (x *LeaderResponse) String() string {
 func (*LeaderResponse) ProtoMessage() {}
 
 func (x *LeaderResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[6]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -380,7 +380,7 @@ func (x *LeaderResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaderResponse.ProtoReflect.Descriptor instead.
 func (*LeaderResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_election_proto_rawDescGZIP(), []int{6}
+	return file_lockstep_internal_lib_lockpb_election_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *LeaderResponse) GetHeader() *etcdserverpb.ResponseHeader {
@@ -406,7 +406,7 @@ type ResignRequest struct {
 
 func (x *ResignRequest) Reset() {
 	*x = ResignRequest{}
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[7]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -418,7 +418,7 @@ func (x *ResignRequest) String() string {
 func (*ResignRequest) ProtoMessage() {}
 
 func (x *ResignRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[7]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -431,7 +431,7 @@ func (x *ResignRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResignRequest.ProtoReflect.Descriptor instead.
 func (*ResignRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_election_proto_rawDescGZIP(), []int{7}
+	return file_lockstep_internal_lib_lockpb_election_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ResignRequest) GetLeader() *LeaderKey {
@@ -450,7 +450,7 @@ type ResignResponse struct {
 
 func (x *ResignResponse) Reset() {
 	*x = ResignResponse{}
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[8]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -462,7 +462,7 @@ func (x *ResignResponse) String() string {
 func (*ResignResponse) ProtoMessage() {}
 
 func (x *ResignResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_election_proto_msgTypes[8]
+	mi := &file_lockstep_internal_lib_lockpb_election_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -475,7 +475,7 @@ func (x *ResignResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResignResponse.ProtoReflect.Descriptor instead.
 func (*ResignResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_election_proto_rawDescGZIP(), []int{8}
+	return file_lockstep_internal_lib_lockpb_election_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ResignResponse) GetHeader() *etcdserverpb.ResponseHeader {
@@ -485,11 +485,11 @@ func (x *ResignResponse) GetHeader() *etcdserverpb.ResponseHeader {
 	return nil
 }
 
-var File_lockstep_cluster_internal_lockpb_election_proto protoreflect.FileDescriptor
+var File_lockstep_internal_lib_lockpb_election_proto protoreflect.FileDescriptor
 
-const file_lockstep_cluster_internal_lockpb_election_proto_rawDesc = "" +
+const file_lockstep_internal_lib_lockpb_election_proto_rawDesc = "" +
 	"\n" +
-	"/lockstep/cluster/internal/lockpb/election.proto\x12\fv3electionpb\x1a\retcd/kv.proto\x1a\x0eetcd/rpc.proto\"Y\n" +
+	"+lockstep/internal/lib/lockpb/election.proto\x12\fv3electionpb\x1a\retcd/kv.proto\x1a\x0eetcd/rpc.proto\"Y\n" +
 	"\tLeaderKey\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\fR\x04name\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\fR\x03key\x12\x10\n" +
@@ -521,22 +521,22 @@ const file_lockstep_cluster_internal_lockpb_election_proto_rawDesc = "" +
 	"\bProclaim\x12\x1d.v3electionpb.ProclaimRequest\x1a\x1e.v3electionpb.ProclaimResponse\x12C\n" +
 	"\x06Leader\x12\x1b.v3electionpb.LeaderRequest\x1a\x1c.v3electionpb.LeaderResponse\x12F\n" +
 	"\aObserve\x12\x1b.v3electionpb.LeaderRequest\x1a\x1c.v3electionpb.LeaderResponse0\x01\x12C\n" +
-	"\x06Resign\x12\x1b.v3electionpb.ResignRequest\x1a\x1c.v3electionpb.ResignResponseB8Z6github.com/lockstepdb/lockstep/cluster/internal/lockpbb\x06proto3"
+	"\x06Resign\x12\x1b.v3electionpb.ResignRequest\x1a\x1c.v3electionpb.ResignResponseB4Z2github.com/lockstepdb/lockstep/internal/lib/lockpbb\x06proto3"
 
 var (
-	file_lockstep_cluster_internal_lockpb_election_proto_rawDescOnce sync.Once
-	file_lockstep_cluster_internal_lockpb_election_proto_rawDescData []byte
+	file_lockstep_internal_lib_lockpb_election_proto_rawDescOnce sync.Once
+	file_lockstep_internal_lib_lockpb_election_proto_rawDescData []byte
 )
 
-func file_lockstep_cluster_internal_lockpb_election_proto_rawDescGZIP() []byte {
-	file_lockstep_cluster_internal_lockpb_election_proto_rawDescOnce.Do(func() {
-		file_lockstep_cluster_internal_lockpb_election_proto_rawDescData = protoimpl.X.CompressGZIP(unsafe.Slice(unsafe.StringData(file_lockstep_cluster_internal_lockpb_election_proto_rawDesc), len(file_lockstep_cluster_internal_lockpb_election_proto_rawDesc)))
+func file_lockstep_internal_lib_lockpb_election_proto_rawDescGZIP() []byte {
+	file_lockstep_internal_lib_lockpb_election_proto_rawDescOnce.Do(func() {
+		file_lockstep_internal_lib_lockpb_election_proto_rawDescData = protoimpl.X.CompressGZIP(unsafe.Slice(unsafe.StringData(file_lockstep_internal_lib_lockpb_election_proto_rawDesc), len(file_lockstep_internal_lib_lockpb_election_proto_rawDesc)))
 	})
-	return file_lockstep_cluster_internal_lockpb_election_proto_rawDescData
+	return file_lockstep_internal_lib_lockpb_election_proto_rawDescData
 }
 
-var file_lockstep_cluster_internal_lockpb_election_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
-var file_lockstep_cluster_internal_lockpb_election_proto_goTypes = []any{
+var file_lockstep_internal_lib_lockpb_election_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_lockstep_internal_lib_lockpb_election_proto_goTypes = []any{
 	(*LeaderKey)(nil),                   // 0: v3electionpb.LeaderKey
 	(*CampaignRequest)(nil),             // 1: v3electionpb.CampaignRequest
 	(*CampaignResponse)(nil),            // 2: v3electionpb.CampaignResponse
@@ -549,7 +549,7 @@ var file_lockstep_cluster_internal_lockpb_election_proto_goTypes = []any{
 	(*etcdserverpb.ResponseHeader)(nil), // 9: etcdserverpb.ResponseHeader
 	(*mvccpb.KeyValue)(nil),             // 10: mvccpb.KeyValue
 }
-var file_lockstep_cluster_internal_lockpb_election_proto_depIdxs = []int32{
+var file_lockstep_internal_lib_lockpb_election_proto_depIdxs = []int32{
 	9,  // 0: v3electionpb.CampaignResponse.header:type_name -> etcdserverpb.ResponseHeader
 	0,  // 1: v3electionpb.CampaignResponse.leader:type_name -> v3electionpb.LeaderKey
 	0,  // 2: v3electionpb.ProclaimRequest.leader:type_name -> v3electionpb.LeaderKey
@@ -575,9 +575,9 @@ var file_lockstep_cluster_internal_lockpb_election_proto_depIdxs = []int32{
 	0,  // [0:8] is the sub-list for field type_name
 }
 
-func init() { file_lockstep_cluster_internal_lockpb_election_proto_init() }
-func file_lockstep_cluster_internal_lockpb_election_proto_init() {
-	if File_lockstep_cluster_internal_lockpb_election_proto != nil {
+func init() { file_lockstep_internal_lib_lockpb_election_proto_init() }
+func file_lockstep_internal_lib_lockpb_election_proto_init() {
+	if File_lockstep_internal_lib_lockpb_election_proto != nil {
 		return
 	}
 	type x struct{}
@@ -586,17 +586,17 @@ func file_lockstep_cluster_internal_lockpb_election_proto_init() {
 		File: protoimpl.DescBuilder{
 			FileRegistry:  new(protoregistry.Files),
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
-			RawDescriptor: unsafe.Slice(unsafe.StringData(file_lockstep_cluster_internal_lockpb_election_proto_rawDesc), len(file_lockstep_cluster_internal_lockpb_election_proto_rawDesc)),
+			RawDescriptor: unsafe.Slice(unsafe.StringData(file_lockstep_internal_lib_lockpb_election_proto_rawDesc), len(file_lockstep_internal_lib_lockpb_election_proto_rawDesc)),
 			NumEnums:      0,
 			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
-		GoTypes:           file_lockstep_cluster_internal_lockpb_election_proto_goTypes,
-		DependencyIndexes: file_lockstep_cluster_internal_lockpb_election_proto_depIdxs,
-		MessageInfos:      file_lockstep_cluster_internal_lockpb_election_proto_msgTypes,
+		GoTypes:           file_lockstep_internal_lib_lockpb_election_proto_goTypes,
+		DependencyIndexes: file_lockstep_internal_lib_lockpb_election_proto_depIdxs,
+		MessageInfos:      file_lockstep_internal_lib_lockpb_election_proto_msgTypes,
 	}.Build()
-	File_lockstep_cluster_internal_lockpb_election_proto = out.File
-	file_lockstep_cluster_internal_lockpb_election_proto_goTypes = nil
-	file_lockstep_cluster_internal_lockpb_election_proto_depIdxs = nil
+	File_lockstep_internal_lib_lockpb_election_proto = out.File
+	file_lockstep_internal_lib_lockpb_election_proto_goTypes = nil
+	file_lockstep_internal_lib_lockpb_election_proto_depIdxs = nil
 }

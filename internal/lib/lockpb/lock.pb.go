@@ -2,7 +2,7 @@
 // versions:
 // 	protoc-gen-go v1.36.12
 // 	protoc        (unknown)
-// source: lockstep/cluster/internal/lockpb/lock.proto
+// source: lockstep/internal/lib/lockpb/lock.proto
 
 package lockpb
 
@@ -33,7 +33,7 @@ type LockRequest struct {
 
 func (x *LockRequest) Reset() {
 	*x = LockRequest{}
-	mi := &file_lockstep_cluster_internal_lockpb_lock_proto_msgTypes[0]
+	mi := &file_lockstep_internal_lib_lockpb_lock_proto_msgTypes[0]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -45,7 +45,7 @@ func (x *LockRequest) String() string {
 func (*LockRequest) ProtoMessage() {}
 
 func (x *LockRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_lock_proto_msgTypes[0]
+	mi := &file_lockstep_internal_lib_lockpb_lock_proto_msgTypes[0]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -58,7 +58,7 @@ func (x *LockRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LockRequest.ProtoReflect.Descriptor instead.
 func (*LockRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_lock_proto_rawDescGZIP(), []int{0}
+	return file_lockstep_internal_lib_lockpb_lock_proto_rawDescGZIP(), []int{0}
 }
 
 func (x *LockRequest) GetName() []byte {
@@ -85,7 +85,7 @@ type LockResponse struct {
 
 func (x *LockResponse) Reset() {
 	*x = LockResponse{}
-	mi := &file_lockstep_cluster_internal_lockpb_lock_proto_msgTypes[1]
+	mi := &file_lockstep_internal_lib_lockpb_lock_proto_msgTypes[1]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -97,7 +97,7 @@ func (x *LockResponse) String() string {
 func (*LockResponse) ProtoMessage() {}
 
 func (x *LockResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_lock_proto_msgTypes[1]
+	mi := &file_lockstep_internal_lib_lockpb_lock_proto_msgTypes[1]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -110,7 +110,7 @@ func (x *LockResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LockResponse.ProtoReflect.Descriptor instead.
 func (*LockResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_lock_proto_rawDescGZIP(), []int{1}
+	return file_lockstep_internal_lib_lockpb_lock_proto_rawDescGZIP(), []int{1}
 }
 
 func (x *LockResponse) GetHeader() *etcdserverpb.ResponseHeader {
@@ -136,7 +136,7 @@ type UnlockRequest struct {
 
 func (x *UnlockRequest) Reset() {
 	*x = UnlockRequest{}
-	mi := &file_lockstep_cluster_internal_lockpb_lock_proto_msgTypes[2]
+	mi := &file_lockstep_internal_lib_lockpb_lock_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -148,7 +148,7 @@ func (x *UnlockRequest) String() string {
 func (*UnlockRequest) ProtoMessage() {}
 
 func (x *UnlockRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_lock_proto_msgTypes[2]
+	mi := &file_lockstep_internal_lib_lockpb_lock_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -161,7 +161,7 @@ func (x *UnlockRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnlockRequest.ProtoReflect.Descriptor instead.
 func (*UnlockRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_lock_proto_rawDescGZIP(), []int{2}
+	return file_lockstep_internal_lib_lockpb_lock_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *UnlockRequest) GetKey() []byte {
@@ -180,7 +180,7 @@ type UnlockResponse struct {
 
 func (x *UnlockResponse) Reset() {
 	*x = UnlockResponse{}
-	mi := &file_lockstep_cluster_internal_lockpb_lock_proto_msgTypes[3]
+	mi := &file_lockstep_internal_lib_lockpb_lock_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -192,7 +192,7 @@ func (x *UnlockResponse) String() string {
 func (*UnlockResponse) ProtoMessage() {}
 
 func (x *UnlockResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_cluster_internal_lockpb_lock_proto_msgTypes[3]
+	mi := &file_lockstep_internal_lib_lockpb_lock_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -205,7 +205,7 @@ func (x *UnlockResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnlockResponse.ProtoReflect.Descriptor instead.
 func (*UnlockResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_cluster_internal_lockpb_lock_proto_rawDescGZIP(), []int{3}
+	return file_lockstep_internal_lib_lockpb_lock_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *UnlockResponse) GetHeader() *etcdserverpb.ResponseHeader {
@@ -215,11 +215,11 @@ func (x *UnlockResponse) GetHeader() *etcdserverpb.ResponseHeader {
 	return nil
 }
 
-var File_lockstep_cluster_internal_lockpb_lock_proto protoreflect.FileDescriptor
+var File_lockstep_internal_lib_lockpb_lock_proto protoreflect.FileDescriptor
 
-const file_lockstep_cluster_internal_lockpb_lock_proto_rawDesc = "" +
+const file_lockstep_internal_lib_lockpb_lock_proto_rawDesc = "" +
 	"\n" +
-	"+lockstep/cluster/internal/lockpb/lock.proto\x12\bv3lockpb\x1a\x0eetcd/rpc.proto\"7\n" +
+	"'lockstep/internal/lib/lockpb/lock.proto\x12\bv3lockpb\x1a\x0eetcd/rpc.proto\"7\n" +
 	"\vLockRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\fR\x04name\x12\x14\n" +
 	"\x05lease\x18\x02 \x01(\x03R\x05lease\"V\n" +
@@ -232,29 +232,29 @@ const file_lockstep_cluster_internal_lockpb_lock_proto_rawDesc = "" +
 	"\x06header\x18\x01 \x01(\v2\x1c.etcdserverpb.ResponseHeaderR\x06header2z\n" +
 	"\x04Lock\x125\n" +
 	"\x04Lock\x12\x15.v3lockpb.LockRequest\x1a\x16.v3lockpb.LockResponse\x12;\n" +
-	"\x06Unlock\x12\x17.v3lockpb.UnlockRequest\x1a\x18.v3lockpb.UnlockResponseB8Z6github.com/lockstepdb/lockstep/cluster/internal/lockpbb\x06proto3"
+	"\x06Unlock\x12\x17.v3lockpb.UnlockRequest\x1a\x18.v3lockpb.UnlockResponseB4Z2github.com/lockstepdb/lockstep/internal/lib/lockpbb\x06proto3"
 
 var (
-	file_lockstep_cluster_internal_lockpb_lock_proto_rawDescOnce sync.Once
-	file_lockstep_cluster_internal_lockpb_lock_proto_rawDescData []byte
+	file_lockstep_internal_lib_lockpb_lock_proto_rawDescOnce sync.Once
+	file_lockstep_internal_lib_lockpb_lock_proto_rawDescData []byte
 )
 
-func file_lockstep_cluster_internal_lockpb_lock_proto_rawDescGZIP() []byte {
-	file_lockstep_cluster_internal_lockpb_lock_proto_rawDescOnce.Do(func() {
-		file_lockstep_cluster_internal_lockpb_lock_proto_rawDescData = protoimpl.X.CompressGZIP(unsafe.Slice(unsafe.StringData(file_lockstep_cluster_internal_lockpb_lock_proto_rawDesc), len(file_lockstep_cluster_internal_lockpb_lock_proto_rawDesc)))
+func file_lockstep_internal_lib_lockpb_lock_proto_rawDescGZIP() []byte {
+	file_lockstep_internal_lib_lockpb_lock_proto_rawDescOnce.Do(func() {
+		file_lockstep_internal_lib_lockpb_lock_proto_rawDescData = protoimpl.X.CompressGZIP(unsafe.Slice(unsafe.StringData(file_lockstep_internal_lib_lockpb_lock_proto_rawDesc), len(file_lockstep_internal_lib_lockpb_lock_proto_rawDesc)))
 	})
-	return file_lockstep_cluster_internal_lockpb_lock_proto_rawDescData
+	return file_lockstep_internal_lib_lockpb_lock_proto_rawDescData
 }
 
-var file_lockstep_cluster_internal_lockpb_lock_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
-var file_lockstep_cluster_internal_lockpb_lock_proto_goTypes = []any{
+var file_lockstep_internal_lib_lockpb_lock_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
+var file_lockstep_internal_lib_lockpb_lock_proto_goTypes = []any{
 	(*LockRequest)(nil),                 // 0: v3lockpb.LockRequest
 	(*LockResponse)(nil),                // 1: v3lockpb.LockResponse
 	(*UnlockRequest)(nil),               // 2: v3lockpb.UnlockRequest
 	(*UnlockResponse)(nil),              // 3: v3lockpb.UnlockResponse
 	(*etcdserverpb.ResponseHeader)(nil), // 4: etcdserverpb.ResponseHeader
 }
-var file_lockstep_cluster_internal_lockpb_lock_proto_depIdxs = []int32{
+var file_lockstep_internal_lib_lockpb_lock_proto_depIdxs = []int32{
 	4, // 0: v3lockpb.LockResponse.header:type_name -> etcdserverpb.ResponseHeader
 	4, // 1: v3lockpb.UnlockResponse.header:type_name -> etcdserverpb.ResponseHeader
 	0, // 2: v3lockpb.Lock.Lock:input_type -> v3lockpb.LockRequest
@@ -268,9 +268,9 @@ var file_lockstep_cluster_internal_lockpb_lock_proto_depIdxs = []int32{
 	0, // [0:2] is the sub-list for field type_name
 }
 
-func init() { file_lockstep_cluster_internal_lockpb_lock_proto_init() }
-func file_lockstep_cluster_internal_lockpb_lock_proto_init() {
-	if File_lockstep_cluster_internal_lockpb_lock_proto != nil {
+func init() { file_lockstep_internal_lib_lockpb_lock_proto_init() }
+func file_lockstep_internal_lib_lockpb_lock_proto_init() {
+	if File_lockstep_internal_lib_lockpb_lock_proto != nil {
 		return
 	}
 	type x struct{}
@@ -279,17 +279,17 @@ func file_lockstep_cluster_internal_lockpb_lock_proto_init() {
 		File: protoimpl.DescBuilder{
 			FileRegistry:  new(protoregistry.Files),
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
-			RawDescriptor: unsafe.Slice(unsafe.StringData(file_lockstep_cluster_internal_lockpb_lock_proto_rawDesc), len(file_lockstep_cluster_internal_lockpb_lock_proto_rawDesc)),
+			RawDescriptor: unsafe.Slice(unsafe.StringData(file_lockstep_internal_lib_lockpb_lock_proto_rawDesc), len(file_lockstep_internal_lib_lockpb_lock_proto_rawDesc)),
 			NumEnums:      0,
 			NumMessages:   4,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
-		GoTypes:           file_lockstep_cluster_internal_lockpb_lock_proto_goTypes,
-		DependencyIndexes: file_lockstep_cluster_internal_lockpb_lock_proto_depIdxs,
-		MessageInfos:      file_lockstep_cluster_internal_lockpb_lock_proto_msgTypes,
+		GoTypes:           file_lockstep_internal_lib_lockpb_lock_proto_goTypes,
+		DependencyIndexes: file_lockstep_internal_lib_lockpb_lock_proto_depIdxs,
+		MessageInfos:      file_lockstep_internal_lib_lockpb_lock_proto_msgTypes,
 	}.Build()
-	File_lockstep_cluster_internal_lockpb_lock_proto = out.File
-	file_lockstep_cluster_internal_lockpb_lock_proto_goTypes = nil
-	file_lockstep_cluster_internal_lockpb_lock_proto_depIdxs = nil
+	File_lockstep_internal_lib_lockpb_lock_proto = out.File
+	file_lockstep_internal_lib_lockpb_lock_proto_goTypes = nil
+	file_lockstep_internal_lib_lockpb_lock_proto_depIdxs = nil
 }

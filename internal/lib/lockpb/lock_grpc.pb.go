@@ -2,7 +2,7 @@
 // versions:
 // - protoc-gen-go-grpc v1.6.2
 // - protoc             (unknown)
-// source: lockstep/cluster/internal/lockpb/lock.proto
+// source: lockstep/internal/lib/lockpb/lock.proto
 
 package lockpb
 
@@ -163,5 +163,5 @@ var Lock_ServiceDesc = grpc.ServiceDesc{
 		},
 	},
 	Streams:  []grpc.StreamDesc{},
-	Metadata: "lockstep/cluster/internal/lockpb/lock.proto",
+	Metadata: "lockstep/internal/lib/lockpb/lock.proto",
 }
