@@ -78,6 +78,7 @@ func (s *simulation) StartNode(place driver.Place, logFile string) (virtual.Proc
 		slot: place.Slot, log: s.log,
 	}
 	logger := slog.New(slog.NewTextHandler(output, &slog.HandlerOptions{Level: level, ReplaceAttr: omitTime}))
+	s.revisions() // keeps those of the last process
 	m.process.Store(p)
 	returned := make(chan error, 1)
 	go func() {
@@ -106,6 +107,22 @@ func (s *simulation) status(slot int) cluster.Status {
 		return h.Status()
 	}
 	return cluster.Status{}
+}
+
+// revisions returns the newest revision, and the newest compaction floor, that the store of any
+// node has had. No answer can be ahead of them.
+func (s *simulation) revisions() (newest, floor uint64) {
+	for _, m := range s.machines[1:] {
+		if p := m.process.Load(); p != nil && p.host.Load() != nil {
+			if store := p.host.Load().Machine(); store != nil {
+				newest, floor = max(newest, store.Revision()), max(floor, store.Compacted())
+			}
+		}
+	}
+	s.revisionsMu.Lock()
+	defer s.revisionsMu.Unlock()
+	s.newest, s.floor = max(s.newest, newest), max(s.floor, floor)
+	return s.newest, s.floor
 }
 
 // markAssertion marks a failed assertion in the log, and adds the time and the caller's node.

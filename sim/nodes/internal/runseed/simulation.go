@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"go.opentelemetry.io/otel"
@@ -28,6 +29,9 @@ type simulation struct {
 	machines []*machine  // by slot, from 1
 	baseline []int       // the goroutines of each node before the first client
 	inFaults atomic.Bool // the plan has begun, and not ended
+
+	revisionsMu   sync.Mutex
+	newest, floor uint64 // see revisions
 }
 
 var _ interface {
@@ -51,7 +55,8 @@ func newSimulation(s *setup) (*simulation, error) {
 	}
 	sim.clients = workloads.New(workloads.Cluster{
 		Network: sim.Network, Nodes: places, Config: s.config, Security: security, Logf: log.printf,
-		Seed: s.seed, Status: sim.status, MarkFailure: log.markFailure,
+		Seed: s.seed, Status: sim.status, MarkFailure: log.markFailure, SmallLimits: s.tight,
+		Revisions: sim.revisions,
 	}, s.workloads)
 	log.printf("%v; workloads %v", s, s.workloads)
 	if s.has("knobs") {

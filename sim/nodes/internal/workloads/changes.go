@@ -11,6 +11,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
+	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -32,11 +33,48 @@ func compareChanges(a, b change) int {
 	return cmp.Or(cmp.Compare(a.revision, b.revision), strings.Compare(a.key, b.key), cmp.Compare(a.value, b.value))
 }
 
-// watched is what one watcher got: the changes of a prefix in the revisions from first to last.
+// item is the state of a key, with a hash of its value. The zero item is an absent key.
+type item struct{ value, created, modified, version, lease uint64 }
+
+func itemOf(k *client.KeyValue) item {
+	if k == nil {
+		return item{}
+	}
+	return item{xxhash.Sum64(k.Value), k.CreateRevision, k.ModRevision, k.Version, k.Lease}
+}
+
+// event is a change with all fields that a watcher gets.
+type event struct {
+	change
+	item, previous item
+	hasPrevious    bool // previous is known
+}
+
+func eventOf(k *client.KeyValue, deleted bool, previous *client.KeyValue) event {
+	e := event{previous: itemOf(previous)}
+	if !deleted {
+		e.item = itemOf(k)
+	}
+	e.change = change{k.ModRevision, string(k.Key), e.item.value}
+	return e
+}
+
+// follows reports whether e can be the next change of a key that is in the state before.
+func (e event) follows(before item) bool {
+	counted := e.item.version == before.version+1 && e.item.created == cmp.Or(before.created, e.revision)
+	return (counted || e.item == item{}) && (!e.hasPrevious || e.previous == before)
+}
+
+// watched is what one watcher got in the revisions from first to last.
 type watched struct {
-	way, prefix string
-	first, last uint64
-	changes     []change
+	watchRequest
+	way         string
+	first, last uint64 // first is 0 until a watch from now has begun
+	events      []event
+}
+
+func (w *watched) String() string {
+	return fmt.Sprintf("a watcher on %s of %#v", w.way, w.watchRequest)
 }
 
 // changeLog compares the acknowledged and refused puts of chaos's workload with what the watchers
@@ -87,9 +125,26 @@ func (l *changeLog) recordWatcher(w watched) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.watchers = append(l.watchers, w)
-	for _, c := range w.changes {
-		l.known[c] = true
+}
+
+func (l *changeLog) recordEvents(events []event) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, e := range events {
+		l.known[e.change] = true
 	}
+}
+
+// lastMatching returns the newest known revision that has a change for a watch, or 0.
+func (l *changeLog) lastMatching(q watchRequest) (last uint64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for c := range l.known {
+		if c.revision > last && q.matches(c) {
+			last = c.revision
+		}
+	}
+	return last
 }
 
 // violation concerns one change. at is when a client first saw that revision, or a later one.
@@ -125,21 +180,35 @@ func (l *changeLog) verify() (violations []violation) {
 		}
 		applied[write] = true
 	}
+	first := map[change]event{} // as the first watcher got it
 	for _, w := range l.watchers {
-		got := slices.SortedFunc(slices.Values(w.changes), compareChanges)
+		got := slices.SortedFunc(slices.Values(w.events), func(a, b event) int { return compareChanges(a.change, b.change) })
+		state := map[string]item{}
+		for _, e := range got {
+			other, seen := first[e.change]
+			before, known := state[e.key]
+			switch {
+			case seen && (e.item != other.item || (e.hasPrevious && other.hasPrevious && e.previous != other.previous)):
+				report(e.change, "%v got %v as %+v after %+v, and another as %+v after %+v",
+					&w, e, e.item, e.previous, other.item, other.previous)
+			case known && !w.noPuts && !w.noDeletes && !e.follows(before):
+				report(e.change, "%v got %v as %+v after %+v, but the key was %+v", &w, e, e.item, e.previous, before)
+			}
+			first[e.change], state[e.key] = cmp.Or(other, e), e.item
+		}
 		for _, c := range known {
-			if c.revision < w.first || c.revision > w.last || !strings.HasPrefix(c.key, w.prefix) {
+			if c.revision < w.first || c.revision > w.last || !w.matches(c) {
 				continue
 			}
-			if len(got) == 0 || got[0] != c {
+			if len(got) == 0 || got[0].change != c {
 				got = nil
-				report(c, "a watcher of %q on %s missed %v", w.prefix, w.way, c)
+				report(c, "%v missed %v", &w, c)
 				break
 			}
 			got = got[1:]
 		}
 		if len(got) > 0 {
-			report(got[0], "a watcher of %q on %s got too much: %v", w.prefix, w.way, got[0])
+			report(got[0].change, "%v got too much: %v", &w, got[0])
 		}
 	}
 	return violations

@@ -4,8 +4,9 @@
 // connection to any API (see Ways), which may cancel calls and enlarge values. The other workloads
 // are drawn from the table all, and each has a file of its name.
 //
-// A check during the faults judges only answers. Time is judged after Stop, when the plan's faults
-// have ended.
+// A check during the faults judges only answers, which include "compacted" and "not found". Time is
+// judged after Stop, when the plan's faults have ended. Then follows the strict phase, in which
+// every error needs a cause; see strict.go.
 package workloads
 
 import (
@@ -48,34 +49,36 @@ type workload struct {
 	// heavy means that it breaks what "coordination" assumes: small values, a complete history,
 	// and nodes that have spare memory and answer in time.
 	heavy bool
+	// steady means that it behaves well, and so runs again in the strict phase.
+	steady bool
 	// run uses the cluster until ctx ends, and then makes its final checks. It is nil if the name
 	// only switches something on elsewhere.
 	run func(c *Clients, ctx context.Context)
 }
 
 var all = []workload{
-	{"coordination", 15, false, nil}, // chaos's watches, leases and locks
-	{"cancels", 60, false, nil},
-	{"medium-values", 25, true, nil},
-	{"large-values", 40, true, nil},
-	{"stalls", 50, false, (*Clients).runStalls},
-	{"resets", 40, false, (*Clients).runResets},
-	{"watches", 75, false, (*Clients).runWatches},
-	{"leases", 30, false, (*Clients).runLeases},
-	{"locks", 25, false, (*Clients).runLocks},
-	{"lock-queue", 15, true, (*Clients).runLockQueue},
-	{"responses", 20, true, (*Clients).runResponses},
-	{"bulk", 20, true, (*Clients).runBulk},
-	{"crowd", 15, true, (*Clients).runCrowd},
-	{"backups", 30, false, (*Clients).runBackups},
-	{"requests", 50, false, (*Clients).runRequests},
-	{"raw", 35, true, (*Clients).runRaw},
-	{"operator", 30, true, (*Clients).runOperator},
-	{"quiet", 5, true, nil},
-	{"intruder", 50, false, (*Clients).runIntruder},
-	{"logins", 50, true, (*Clients).runLogins},
-	{"revocation", 50, false, (*Clients).runRevocation},
-	{"certificates", 50, false, (*Clients).runCertificates},
+	{name: "coordination", percent: 15}, // chaos's watches, leases and locks
+	{name: "cancels", percent: 60},
+	{name: "medium-values", percent: 25, heavy: true},
+	{name: "large-values", percent: 40, heavy: true},
+	{name: "stalls", percent: 50, run: (*Clients).runStalls},
+	{name: "resets", percent: 40, run: (*Clients).runResets},
+	{name: "watches", percent: 85, steady: true, run: (*Clients).runWatches},
+	{name: "leases", percent: 75, steady: true, run: (*Clients).runLeases},
+	{name: "locks", percent: 75, steady: true, run: (*Clients).runLocks},
+	{name: "lock-queue", percent: 15, heavy: true, run: (*Clients).runLockQueue},
+	{name: "responses", percent: 20, heavy: true, steady: true, run: (*Clients).runResponses},
+	{name: "bulk", percent: 20, heavy: true, run: (*Clients).runBulk},
+	{name: "crowd", percent: 15, heavy: true, run: (*Clients).runCrowd},
+	{name: "backups", percent: 30, run: (*Clients).runBackups},
+	{name: "requests", percent: 50, steady: true, run: (*Clients).runRequests},
+	{name: "raw", percent: 35, heavy: true, run: (*Clients).runRaw},
+	{name: "operator", percent: 30, heavy: true, run: (*Clients).runOperator},
+	{name: "quiet", percent: 5, heavy: true},
+	{name: "intruder", percent: 50, run: (*Clients).runIntruder},
+	{name: "logins", percent: 50, heavy: true, run: (*Clients).runLogins},
+	{name: "revocation", percent: 50, run: (*Clients).runRevocation},
+	{name: "certificates", percent: 50, run: (*Clients).runCertificates},
 }
 
 // conditions are mostly applied in runseed/conditions.go. They are workloads so that shrinking can
@@ -91,13 +94,13 @@ var all = []workload{
 //
 // The workload coordination expects timely answers, so it never meets slow-loops or short-timeouts.
 var conditions = []workload{
-	{"slow-steps", 40, false, nil},
-	{"slow-loops", 50, true, nil},
-	{"short-timeouts", 50, true, nil},
-	{"bursts", 50, false, nil},
-	{"knobs", 50, false, nil},
-	{"silence", 50, false, nil},
-	{"partial-fault", 40, false, nil},
+	{name: "slow-steps", percent: 40},
+	{name: "slow-loops", percent: 50, heavy: true},
+	{name: "short-timeouts", percent: 50, heavy: true},
+	{name: "bursts", percent: 50},
+	{name: "knobs", percent: 50},
+	{name: "silence", percent: 50},
+	{name: "partial-fault", percent: 40},
 }
 
 // Draw returns the names of random workloads for a cluster with or without TLS and an access list.
@@ -134,6 +137,10 @@ type Cluster struct {
 	Config   host.Config // what all nodes have in common
 	Security *Security
 	Logf     func(format string, args ...any)
+	// SmallLimits means that even well-behaved clients reach the limits of Config.
+	SmallLimits bool
+	// Revisions returns the newest revision, and the newest compaction floor, of any node so far.
+	Revisions func() (newest, floor uint64)
 	// Status returns that of a node's latest process, or the zero value before it serves.
 	Status func(node int) cluster.Status
 	// MarkFailure marks the moment of a violation in the log, and returns its message.
@@ -146,7 +153,9 @@ type Clients struct {
 	names      []string
 	stop       context.CancelFunc
 	running    sync.WaitGroup
-	calm       atomic.Bool               // Stop was called, so clients no longer misbehave
+	calm       atomic.Bool // Stop was called, so clients no longer misbehave
+	strict     atomic.Bool // the strict phase is running
+	programs   []*program
 	quietUntil atomic.Pointer[time.Time] // until then, chaos's workload sends nothing
 	operations atomic.Int64
 	changes    changeLog
@@ -174,8 +183,30 @@ func (c *Clients) Operations() int { return int(c.operations.Load()) }
 func (c *Clients) Start() {
 	var ctx context.Context
 	ctx, c.stop = context.WithCancel(context.Background())
+	c.startWorkloads(ctx, func(w workload) bool { return w.run != nil })
+}
+
+// Stop ends the workloads, waits for their final checks, verifies that every API serves, and runs
+// the strict phase.
+func (c *Clients) Stop() {
+	c.calm.Store(true)
+	c.stop()
+	c.awaitWorkloads()
+	if c.Has("quiet") {
+		c.quietUntil.Store(new(time.Now().Add(quietTime)))
+		time.Sleep(quietTime)
+	}
+	c.checkEveryAPIServes()
+	if !c.hasFailed() {
+		c.runStrictPhase()
+	}
+}
+
+// startWorkloads starts those of the seed's workloads that are selected, with new programs.
+func (c *Clients) startWorkloads(ctx context.Context, selected func(workload) bool) {
+	c.programs = c.openPrograms()
 	for _, w := range all {
-		if w.run == nil || !c.Has(w.name) {
+		if !selected(w) || !c.Has(w.name) {
 			continue
 		}
 		c.locked(func() { c.unfinished[w.name] = true })
@@ -187,10 +218,8 @@ func (c *Clients) Start() {
 	}
 }
 
-// Stop ends the workloads, waits for their final checks, and verifies that every API serves.
-func (c *Clients) Stop() {
-	c.calm.Store(true)
-	c.stop()
+// awaitWorkloads waits for the final checks of the workloads, and closes their programs.
+func (c *Clients) awaitWorkloads() {
 	finished := make(chan struct{})
 	go func() {
 		c.running.Wait()
@@ -203,11 +232,15 @@ func (c *Clients) Stop() {
 		c.locked(func() { names = strings.Join(slices.Sorted(maps.Keys(c.unfinished)), ", ") })
 		c.failf("liveness", "the clients of %s still wait, %v after the faults", names, 4*recoveryMax)
 	}
-	if c.Has("quiet") {
-		c.quietUntil.Store(new(time.Now().Add(quietTime)))
-		time.Sleep(quietTime)
+	for _, p := range c.programs {
+		_ = p.Close() // all results are recorded
 	}
-	c.checkEveryAPIServes()
+}
+
+func (c *Clients) hasFailed() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.failures) > 0
 }
 
 // Close makes the checks that need an idle cluster, ends the processes of all clients, and returns

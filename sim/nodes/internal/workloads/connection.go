@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -136,8 +135,14 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 		o.Transaction = &history.Transaction{Kind: t.Kind, Compares: encoded.Compares, Then: encoded.Then,
 			Else: encoded.Else}
 	}
+	strict := n.c.strict.Load()
 	r, err := n.client.execute(ctx, o, node)
-	n.c.checkError(n.way, err)
+	if strict == n.c.strict.Load() { // else its cause may be older than the strict phase
+		n.c.checkError(n.way, err)
+	}
+	if t := r.Transaction; t != nil && t.Failure == history.Compacted {
+		n.c.checkCompacted("a read on "+n.way, uint64(o.Transaction.Then[0].Revision)+1)
+	}
 	n.c.changes.recordWrite(n.way, &o, &r)
 	if r.Observed.Data != "" {
 		r.Observed.Data = n.decode(r.Observed.Data)
@@ -230,23 +235,6 @@ func (n *connection) decodeResults(results []history.StepResult) {
 func (c *Clients) checkNoSecret(what, text string) {
 	if at := strings.Index(text, secret); at >= 0 {
 		c.failf("isolation", "%s has bytes of another request: %.60q", what, text[at:])
-	}
-}
-
-// corruption matches the errors of a client that got bytes which break HTTP, TLS or protobuf. No
-// fault of the network changes a byte. A stream alone gets PROTOCOL_ERROR if it is not read.
-var corruption = regexp.MustCompile(`connection error: PROTOCOL_ERROR|(FRAME_SIZE|FLOW_CONTROL|COMPRESSION)_ERROR|` +
-	`frame too large|malformed HTTP|bad record MAC|failed to unmarshal the received|invalid character`)
-
-// checkError records a violation if an error, which may be nil, shows more than a fault can cause.
-func (c *Clients) checkError(way string, err error) {
-	if err == nil {
-		return
-	}
-	text := err.Error()
-	c.checkNoSecret("an error on "+way, text)
-	if text = text[:min(len(text), 300)]; corruption.MatchString(text) {
-		c.failf("protocol", "%s: %s", way, text)
 	}
 }
 

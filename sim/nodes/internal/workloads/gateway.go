@@ -19,6 +19,9 @@ var gatewayPaths = map[string]string{
 	"Range": "kv/range", "Put": "kv/put", "DeleteRange": "kv/deleterange", "Txn": "kv/txn", "Watch": "watch",
 	"LeaseGrant": "lease/grant", "LeaseRevoke": "lease/revoke", "LeaseKeepAlive": "lease/keepalive",
 	"LeaseTimeToLive": "lease/timetolive", "Snapshot": "maintenance/snapshot", "Authenticate": "auth/authenticate",
+	"LeaseLeases": "lease/leases", "Lock": "lock/lock", "Unlock": "lock/unlock", "Campaign": "election/campaign",
+	"Proclaim": "election/proclaim", "Leader": "election/leader", "Observe": "election/observe",
+	"Resign": "election/resign",
 }
 
 // gateway is a grpc.ClientConnInterface that uses the JSON gateway of a node. So the same code can

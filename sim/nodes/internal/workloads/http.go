@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/driver/kvhttp"
+	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/internal/harness/store"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
@@ -92,19 +93,36 @@ func (e *statusError) Error() string {
 	return fmt.Sprintf("status %d: %s", e.status, bytes.TrimSpace(e.body))
 }
 
-// fetch is send, and returns the complete body. A status from 300 is a *statusError.
+// fetch is send, follows redirects, and returns the complete body. Another status from 300 is a
+// *statusError.
 func (h *httpClient) fetch(
 	ctx context.Context, method, address, path string, body []byte, header ...string,
 ) ([]byte, error) {
-	response, err := h.send(ctx, method, address, path, body, header...)
+	for redirects := 0; ; redirects++ {
+		response, err := h.send(ctx, method, address, path, body, header...)
+		if err != nil {
+			return nil, err
+		}
+		answer, err := io.ReadAll(response.Body)
+		response.Body.Close()
+		if to, _ := response.Location(); response.StatusCode == http.StatusTemporaryRedirect && to != nil && redirects < 2 {
+			address, path = to.Host, to.RequestURI()
+			continue
+		}
+		if err == nil && response.StatusCode >= 300 {
+			err = &statusError{response.StatusCode, answer}
+		}
+		return answer, err
+	}
+}
+
+// fetchJSON sends a request without a body to any node, and decodes the response.
+func (h *httpClient) fetchJSON(ctx context.Context, method, path string, response any) error {
+	body, err := h.fetch(ctx, method, h.at(0).HTTP, path, nil)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	defer response.Body.Close()
-	if body, err = io.ReadAll(response.Body); err == nil && response.StatusCode >= 300 {
-		err = &statusError{response.StatusCode, body}
-	}
-	return body, err
+	return json.Unmarshal(body, response)
 }
 
 func (h *httpClient) Do(ctx context.Context, o history.Operation, node int) (history.Operation, error) {
@@ -213,10 +231,24 @@ func txnJSON(t *history.Nested) object {
 type keyJSON struct {
 	Key, Value     string
 	KeyBase64      []byte `json:"key_base64"` // instead of Key, if that is not UTF-8
+	ValueBase64    []byte `json:"value_base64"`
+	Lease          uint64 `json:",string"`
 	Version        int64
 	CreateRevision int64 `json:"create_revision"`
 	ModRevision    int64 `json:"mod_revision"`
 	Deleted        bool
+	Previous       *keyJSON
+}
+
+// keyValue converts k, which may be nil.
+func (k *keyJSON) keyValue() *client.KeyValue {
+	if k == nil {
+		return nil
+	}
+	return &client.KeyValue{Key: append(k.KeyBase64, k.Key...), Item: client.Item{
+		Value: append(k.ValueBase64, k.Value...), CreateRevision: uint64(k.CreateRevision),
+		ModRevision: uint64(k.ModRevision), Version: uint64(k.Version), Lease: k.Lease,
+	}}
 }
 
 // resultJSON has the members of the results of lists, deletes, puts and transactions.

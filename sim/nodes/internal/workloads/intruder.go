@@ -85,7 +85,8 @@ func (c *Clients) intrudeOnWatch(ctx context.Context, caller string) {
 	call, cancel := context.WithTimeout(ctx, 300*time.Millisecond)
 	defer cancel()
 	c.operations.Add(1)
-	_ = watch(call, c.anyNode(), pick("", "hot-"), max(c.changes.revision(), 20)-19, func(changes []change, _ uint64) {
+	q := watchPrefix(pick("", "hot-"), max(c.changes.revision(), 20)-19)
+	_ = watch(call, c.anyNode(), q, func(changes []event, _ uint64) {
 		if len(changes) > 0 {
 			c.failf("access", "%q may not watch, and on %s got %v", caller, way, changes[0])
 		}
@@ -96,18 +97,22 @@ func (c *Clients) intrudeOnWatch(ctx context.Context, caller string) {
 func (c *Clients) intrudeOnLease(ctx context.Context, caller string) {
 	owner := c.openGo(Admin)
 	defer owner.Close()
-	apis, closeAll := c.openLeaseAPIs(caller)
-	defer closeAll()
+	p := c.connect(&program{caller: caller})
+	defer p.Close()
 	call, cancel := c.call(ctx)
 	defer cancel()
 	const ttl = time.Hour // an expired lease would have no keys to protect
 	lease, err := owner.putWithTTL(call, fmt.Sprint(ownPrefix, "leased-", rand.Uint32()), ttl)
-	if api := pick(apis...); err == nil {
-		keys, _ := api.leaseKeys(call, lease)
+	if api := p.anyLeaseAPI(); err == nil {
+		state, _ := api.leaseState(call, lease)
 		// A keep-alive is checked against the node's own state, which during the faults may still
 		// lack the key.
-		renewed := c.calm.Load() && wait.For(call, 200*time.Millisecond) && api.renew(call, lease) == nil
-		if keys > 0 && caller != reader || renewed || api.revoke(call, lease) == nil {
+		renewed := false
+		if c.calm.Load() && wait.For(call, 200*time.Millisecond) {
+			_, err := api.renew(call, lease)
+			renewed = err == nil
+		}
+		if (len(state.Keys) > 0 && caller != reader) || renewed || api.revoke(call, lease) == nil {
 			c.failf("access", "%q may not use the lease of another's key, and through %T did", caller, api)
 		}
 	}

@@ -2,184 +2,176 @@ package workloads
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"net/http"
+	"slices"
 	"time"
 
-	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	clientv3 "go.etcd.io/etcd/client/v3"
-
-	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// leaseAPI is the calls on a lease, in one API.
-type leaseAPI interface {
-	// putWithTTL grants a lease, and attaches a key to it.
-	putWithTTL(ctx context.Context, key string, ttl time.Duration) (lease uint64, err error)
-	renew(ctx context.Context, lease uint64) error
-	// leaseKeys returns the number of keys that are attached to a lease.
-	leaseKeys(ctx context.Context, lease uint64) (int, error)
-	revoke(ctx context.Context, lease uint64) error
-}
+const leasePrefix = tenantPrefix + "lease-"
 
-func (c *Clients) openLeaseAPIs(caller string) (all []leaseAPI, closeAll func()) {
-	a := c.addresses(caller)
-	g, h, e, j := c.openGo(caller), newHTTPClient(a), newEtcdClient(a, false), newEtcdClient(a, true)
-	return []leaseAPI{g, h, e, j}, func() { _ = errors.Join(g.Close(), h.Close(), e.Close(), j.Close()) }
-}
-
-// runLeases uses a random API for each call on a lease. Its key must exist until the TTL has passed
-// since the last renewal was sent, and be gone after a revocation, or eventually.
+// runLeases lets each program use one lease after another, with a random API for each call. In the
+// end all of them must have expired.
 func (c *Clients) runLeases(ctx context.Context) {
-	c.spawn(1, func(int) {
-		apis, closeAll := c.openLeaseAPIs(tenant)
-		defer closeAll()
-		kv := c.open(wayHTTP, tenant)
-		defer kv.Close()
-		try := func(f func(context.Context, leaseAPI) error) bool {
-			call, cancel := c.call(ctx)
-			defer cancel()
-			return f(call, pick(apis...)) == nil
+	c.inPrograms(func(_ int, p *program) {
+		c.repeat(ctx, "leases", "a lease", time.Second, func() error { return c.useLease(p) })
+	})
+	kv := c.programs[0].http
+	c.eventually("leases", "keys have not expired", func(ctx context.Context) error {
+		r, err := kv.Transact(ctx, transaction(onPrefix(history.Get, leasePrefix)), 0)
+		if err == nil && r.Transaction.Results[0].Count > 0 {
+			err = errors.New(r.Transaction.Results[0].Pairs[0].Key)
 		}
-		for n := 0; pause(ctx, 200*time.Millisecond); n++ {
-			key, ttl, sent := fmt.Sprint(tenantPrefix, "lease-", n), pick(time.Second, 2*time.Second), time.Now()
-			var lease uint64
-			if !try(func(ctx context.Context, a leaseAPI) (err error) {
-				lease, err = a.putWithTTL(ctx, key, ttl)
-				return err
-			}) {
-				continue
-			}
-			mustLive := func() bool { return time.Since(sent) < ttl-ttl/policy.LeaseDrift }
-			for range rand.N(4) {
-				pause(ctx, ttl/2)
-				now, keys := time.Now(), 0
-				if try(func(ctx context.Context, a leaseAPI) error { return a.renew(ctx, lease) }) {
-					sent = now
-				}
-				if try(func(ctx context.Context, a leaseAPI) (err error) {
-					keys, err = a.leaseKeys(ctx, lease)
-					return err
-				}) && keys != 1 && mustLive() {
-					c.failf("leases", "the lease of %s has %d keys, %v after a renewal for %v", key, keys, time.Since(sent), ttl)
-				}
-			}
-			revoking := rand.N(2) == 0
-			revoked := revoking && try(func(ctx context.Context, a leaseAPI) error { return a.revoke(ctx, lease) })
-			try(func(ctx context.Context, _ leaseAPI) error {
-				r, err := kv.Do(ctx, get(key), 0)
-				if revoked && r.KeyRevision != 0 {
-					c.failf("leases", "%s exists after its lease was revoked", key)
-				} else if err == nil && r.KeyRevision == 0 && !revoking && mustLive() {
-					c.failf("leases", "%s is gone, %v after a renewal for %v", key, time.Since(sent), ttl)
-				}
-				return err
-			})
-		}
-		c.eventually("leases", "keys have not expired", func(ctx context.Context) error {
-			r, err := kv.execute(ctx, transaction(onPrefix(history.Get, tenantPrefix+"lease-")), 0)
-			if err == nil && r.Transaction.Results[0].Count > 0 {
-				err = errors.New(r.Transaction.Results[0].Pairs[0].Key)
-			}
-			return err
-		})
+		return err
 	})
 }
 
-func (g goClient) putWithTTL(ctx context.Context, key string, ttl time.Duration) (uint64, error) {
-	if rand.N(2) == 0 {
-		r, err := g.Put(ctx, []byte(key), nil, client.WithTTL(ttl))
-		return r.Lease, err
-	}
-	lease, err := g.Grant(ctx, ttl)
-	if err != nil {
-		return 0, err
-	}
-	_, err = g.Put(ctx, []byte(key), nil, client.WithLease(lease.ID()))
-	return lease.ID(), err
+// lease is what a client knows about its lease, which has one key.
+type lease struct {
+	c   *Clients
+	id  uint64
+	key string
+	ttl time.Duration
+	// safeUntil is the earliest time at which the lease may be gone. After dueAt it is due to
+	// expire, unless the cluster has been without a leader.
+	safeUntil, dueAt time.Time
+	gone             bool
 }
 
-func (g goClient) renew(ctx context.Context, lease uint64) error {
-	_, err := g.Renew(ctx, lease)
-	return err
-}
-
-func (g goClient) leaseKeys(ctx context.Context, lease uint64) (int, error) {
-	s, err := g.LeaseState(ctx, lease)
-	return len(s.Keys), err
-}
-
-func (g goClient) revoke(ctx context.Context, lease uint64) error { return g.Revoke(ctx, lease) }
-
-func (h *httpClient) putWithTTL(ctx context.Context, key string, ttl time.Duration) (uint64, error) {
-	var granted struct {
-		Lease uint64 `json:",string"`
-	}
-	body, err := h.fetch(ctx, http.MethodPost, h.at(0).HTTP, fmt.Sprint("/leases?ttl=", ttl), nil)
-	if err == nil {
-		err = json.Unmarshal(body, &granted)
-	}
-	if err == nil {
-		_, err = h.fetch(ctx, http.MethodPut, h.at(0).HTTP, fmt.Sprintf("/v1/%s?lease=%d", key, granted.Lease), nil)
-	}
-	return granted.Lease, err
-}
-
-func (h *httpClient) renew(ctx context.Context, lease uint64) error {
-	_, err := h.fetch(ctx, http.MethodPost, h.at(0).HTTP, fmt.Sprintf("/leases/%d/keep-alive", lease), nil)
-	return err
-}
-
-func (h *httpClient) leaseKeys(ctx context.Context, lease uint64) (int, error) {
-	var state struct{ Keys []any }
-	body, err := h.fetch(ctx, http.MethodGet, h.at(0).HTTP, fmt.Sprint("/leases/", lease), nil)
-	if err == nil {
-		err = json.Unmarshal(body, &state)
-	}
-	return len(state.Keys), err
-}
-
-func (h *httpClient) revoke(ctx context.Context, lease uint64) error {
-	_, err := h.fetch(ctx, http.MethodDelete, h.at(0).HTTP, fmt.Sprint("/leases/", lease), nil)
-	return err
-}
-
-func (e *etcdClient) leases() pb.LeaseClient { return pb.NewLeaseClient(e.conn(0)) }
-
-func (e *etcdClient) putWithTTL(ctx context.Context, key string, ttl time.Duration) (uint64, error) {
-	r, err := e.leases().LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: int64(ttl.Seconds())})
-	if err == nil {
-		_, err = e.kv(0).Put(ctx, key, "", clientv3.WithLease(clientv3.LeaseID(r.ID)))
-	}
-	return uint64(r.GetID()), err
-}
-
-func (e *etcdClient) renew(ctx context.Context, lease uint64) error {
-	stream, err := e.leases().LeaseKeepAlive(ctx)
-	if err == nil {
-		err = stream.Send(&pb.LeaseKeepAliveRequest{ID: int64(lease)})
-	}
-	if err != nil {
+// useLease grants a lease, makes each kind of call on it, and revokes it or lets it expire. It goes
+// on after an error, and returns the last one.
+func (c *Clients) useLease(p *program) (last error) {
+	l := &lease{c: c, key: fmt.Sprintf("%s%x", leasePrefix, rand.Uint64()), ttl: 2 * time.Second}
+	if err := l.call(p, "a grant", l.grant); err != nil || l.gone {
 		return err
 	}
-	r, err := stream.Recv()
-	if err == nil && r.TTL <= 0 {
-		err = errors.New("the lease has expired")
+	steps := []leaseStep{
+		{"a keep-alive", l.renew}, {"a keep-alive", l.renew}, {"a read of its state", l.readState},
+		{"a read of its key", l.readKey(p)},
 	}
-	return err
+	if p.caller == Admin {
+		steps = append(steps, leaseStep{"a list of leases", l.findInList})
+	}
+	rand.Shuffle(len(steps), func(i, j int) { steps[i], steps[j] = steps[j], steps[i] })
+	do := func(s leaseStep) {
+		if err := l.call(p, s.name, s.do); err != nil {
+			last = err
+			c.checkError("a lease", err)
+		}
+	}
+	for _, s := range steps {
+		time.Sleep(logUniform(time.Millisecond, l.ttl/2))
+		do(s)
+	}
+	if rand.N(2) == 0 {
+		do(leaseStep{"a revocation", l.revoke})
+	} else {
+		// The last moment at which it must exist, and one at which it is usually gone.
+		time.Sleep(time.Until(l.safeUntil) - rand.N(l.ttl/8))
+		do(leaseStep{"a read of its key", l.readKey(p)})
+		time.Sleep(time.Until(l.dueAt) + pick(0, answerMax))
+	}
+	do(pick(steps...))
+	return last
 }
 
-func (e *etcdClient) leaseKeys(ctx context.Context, lease uint64) (int, error) {
-	r, err := e.leases().LeaseTimeToLive(ctx, &pb.LeaseTimeToLiveRequest{ID: int64(lease), Keys: true})
-	return len(r.GetKeys()), err
+// leaseStep is a kind of call. do reports whether the lease exists.
+type leaseStep struct {
+	name string
+	do   func(context.Context, leaseAPI) (exists bool, err error)
 }
 
-func (e *etcdClient) revoke(ctx context.Context, lease uint64) error {
-	_, err := e.leases().LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: int64(lease)})
-	return err
+// call makes a call on a random API, and checks its claim that the lease exists or does not.
+func (l *lease) call(p *program, name string, do func(context.Context, leaseAPI) (bool, error)) error {
+	api, exists, before, sent := p.anyLeaseAPI(), false, *l, time.Now()
+	err := l.c.try(func(ctx context.Context) (err error) {
+		exists, err = do(ctx, api)
+		return err
+	})
+	name = fmt.Sprintf("%s through %T", name, api)
+	if isLeaseNotFound(err) {
+		exists = false
+	} else if err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	switch late := sent.Sub(before.dueAt); {
+	case !exists && time.Now().Before(l.safeUntil):
+		l.c.failf("leases", "%s finds no lease of %s, %v before it may expire", name, l.key, time.Until(l.safeUntil))
+	case exists && l.gone:
+		l.c.failf("leases", "%s finds the lease of %s after its end", name, l.key)
+	case exists && l.c.strict.Load() && before.id != 0 && late >= answerMax:
+		l.c.failf("leases", "%s finds the lease of %s, %v after its TTL", name, l.key, late)
+	}
+	l.gone = l.gone || !exists
+	return nil
+}
+
+// extend makes a call that starts the TTL again. By docs/concepts.md, the TTL counts from when the
+// call was sent.
+func (l *lease) extend(call func() error) (bool, error) {
+	safeUntil := time.Now().Add(l.ttl - l.ttl/policy.LeaseDrift)
+	err := call()
+	if err == nil || l.safeUntil.IsZero() {
+		l.safeUntil = safeUntil
+	}
+	l.dueAt = time.Now().Add(l.ttl)
+	return true, err
+}
+
+func (l *lease) grant(ctx context.Context, api leaseAPI) (bool, error) {
+	return l.extend(func() (err error) {
+		l.id, err = api.putWithTTL(ctx, l.key, l.ttl)
+		return err
+	})
+}
+
+func (l *lease) renew(ctx context.Context, api leaseAPI) (bool, error) {
+	return l.extend(func() error {
+		ttl, err := api.renew(ctx, l.id)
+		if err == nil && ttl != l.ttl {
+			return wrongAnswer{fmt.Errorf("a lease of %v is renewed for %v", l.ttl, ttl)}
+		}
+		return err
+	})
+}
+
+func (l *lease) readState(ctx context.Context, api leaseAPI) (bool, error) {
+	s, err := api.leaseState(ctx, l.id)
+	if err != nil || len(s.Keys) == 0 { // a lease that is being revoked has lost its key
+		return false, err
+	}
+	if s.ID != l.id || s.TTL != l.ttl || s.Left > l.ttl || s.Left < time.Until(l.safeUntil) ||
+		len(s.Keys) > 1 || string(s.Keys[0]) != l.key {
+		err = wrongAnswer{fmt.Errorf("lease %d of %v, with %s and at least %v left, is %+v",
+			l.id, l.ttl, l.key, time.Until(l.safeUntil), s)}
+	}
+	return true, err
+}
+
+func (l *lease) findInList(ctx context.Context, api leaseAPI) (bool, error) {
+	all, err := api.listLeases(ctx)
+	return slices.Contains(all, l.id), err
+}
+
+func (l *lease) readKey(p *program) func(context.Context, leaseAPI) (bool, error) {
+	return func(ctx context.Context, _ leaseAPI) (bool, error) {
+		item, err := p.native.Get(ctx, []byte(l.key))
+		if item.Found && item.Lease != l.id {
+			err = wrongAnswer{fmt.Errorf("%s has lease %d instead of %d", l.key, item.Lease, l.id)}
+		}
+		return item.Found, err
+	}
+}
+
+// revoke may end the lease even if it fails. But its first attempt must find a lease that is safe.
+func (l *lease) revoke(ctx context.Context, api leaseAPI) (bool, error) {
+	err := api.revoke(ctx, l.id)
+	if !isLeaseNotFound(err) {
+		l.safeUntil = time.Now()
+	}
+	return false, err
 }

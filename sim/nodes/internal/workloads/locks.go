@@ -1,145 +1,233 @@
 package workloads
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
-	"net/http"
+	"math/rand/v2"
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
-	"go.etcd.io/etcd/client/v3/concurrency"
-	"google.golang.org/grpc"
-	"google.golang.org/protobuf/types/known/emptypb"
 )
 
-const lockName = ownPrefix + "lock"
+// lock is what the clients of one lock know together.
+type lock struct {
+	c        *Clients
+	name     string
+	pauseMax time.Duration // before each write of a holder
+	moved    atomic.Int64  // when a client last got the lock, released it or gave up waiting
+	holders  atomic.Int64  // the clients that have got it, and not released it
+	observed atomic.Value  // the leader's value, if it has an observer
+}
 
-// runLocks lets programs take turns at one lock, with clientv3's own recipe or with the server's
-// Lock service. They log in with a password. Each holder writes its fencing token, which must never
-// decrease, and after the faults each program must get the lock again.
+func (c *Clients) newLock(pauseMax time.Duration) *lock {
+	return &lock{c: c, name: fmt.Sprintf("%slock-%x", tenantPrefix, rand.Uint32()), pauseMax: pauseMax}
+}
+
+// runLocks lets the programs take turns at one lock, which is also an election with an observer.
+// One of them logs in with a password.
 func (c *Clients) runLocks(ctx context.Context) {
-	c.spawn(3, func(int) {
-		config := etcdConfig(c.addresses(Admin))
-		if config.DialTimeout = callTimeout; config.Token != "" {
-			config.Username, config.Password, config.Token = Admin, config.Token, ""
+	l := c.newLock(pick(100*time.Millisecond, 400*time.Millisecond))
+	l.observed.Store("")
+	observing, stop := context.WithCancel(context.Background())
+	defer stop()
+	go func() {
+		for p := pick(c.programs...); pause(observing, 100*time.Millisecond); {
+			err := p.observe(observing, l.name, func(value []byte) { l.observed.Store(string(value)) })
+			if observing.Err() == nil {
+				c.checkError("an observer", err)
+			}
 		}
-		h := newHTTPClient(c.addresses(Admin))
-		defer h.Close()
-		var etcd *clientv3.Client
-		turn := func(ctx context.Context) (err error) {
+	}()
+	c.inPrograms(func(i int, p *program) {
+		etcd := p.etcd.client(0)
+		config := etcdConfig(c.addresses(p.caller))
+		if i == 0 && config.Token != "" {
+			config.Username, config.Password, config.Token, config.DialTimeout = p.caller, config.Token, "", callTimeout
+			etcd = nil
+		}
+		c.repeat(ctx, "locks", "a lock", time.Second, func() (err error) {
 			if etcd == nil {
 				if etcd, err = clientv3.New(config); err != nil {
 					return err
 				}
+				context.AfterFunc(observing, func() { etcd.Close() })
 			}
-			return c.holdLock(ctx, lockName, 200*time.Millisecond, etcd, etcd.ActiveConnection(), h)
-		}
-		for pause(ctx, time.Second) {
-			call, cancel := c.call(ctx)
-			_ = turn(call) // during the faults, only the fencing tokens count
-			cancel()
-		}
-		if c.eventually("locks", "a program can't get the lock", turn); etcd != nil {
-			etcd.Close()
-		}
+			return l.takeTurn(p, etcd)
+		})
 	})
 }
 
-// runLockQueue makes many programs ask for one lock at once, on all nodes, during the faults and
-// after them. Some give up while they wait.
+// runLockQueue makes many clients ask for one lock at once, on all nodes, during the faults and
+// after them.
 func (c *Clients) runLockQueue(ctx context.Context) {
 	c.spawn(1, func(int) {
+		l := c.newLock(50 * time.Millisecond)
 		pause(ctx, 10*time.Second)
-		c.queueUp(ctx, pick(12, 24))
+		l.queueUp(pick(12, 24))
 		<-ctx.Done()
-		last, cancel := context.WithTimeout(context.Background(), recoveryMax)
-		defer cancel()
-		if c.queueUp(last, 8); last.Err() != nil {
-			c.failf("locks", "a waiter has neither the lock nor an error, %v after the faults", recoveryMax)
-		}
+		l.queueUp(8)
 	})
 }
 
-func (c *Clients) queueUp(ctx context.Context, waiters int) {
+func (l *lock) queueUp(waiters int) {
 	// The calls that wait have their own connections, so that they leave streams for the holder.
-	all := c.addresses(Admin)
-	e, waits, h := newEtcdClient(all, false), newEtcdClient(all, false), newHTTPClient(all)
-	defer e.Close()
-	defer waits.Close()
-	defer h.Close()
+	p, holders := l.c.connect(&program{caller: Admin}), newEtcdClient(l.c.addresses(Admin), false)
+	defer p.Close()
+	defer holders.Close()
 	var waiting sync.WaitGroup
 	for range waiters {
 		waiting.Go(func() {
-			c.operations.Add(1)
-			pause(ctx, 300*time.Millisecond)
-			call, cancel := context.WithCancel(ctx)
-			defer cancel()
-			if pick(true, false, false) {
-				time.AfterFunc(logUniform(10*time.Millisecond, 2*time.Second), cancel)
-			}
-			c.checkError("a lock", c.holdLock(call, lockName+"-queue", 100*time.Millisecond, e.client(0), waits.conn(0), h))
+			time.Sleep(rand.N(300 * time.Millisecond))
+			l.c.checkError("a lock", l.takeTurn(p, holders.client(0)))
 		})
 	}
 	waiting.Wait()
 }
 
-// holdLock acquires a lock, writes under it after pauses of up to pauseMax, and releases it. It
-// calls the Lock service through conn or h.
-func (c *Clients) holdLock(ctx context.Context, name string, pauseMax time.Duration,
-	etcd *clientv3.Client, conn grpc.ClientConnInterface, h *httpClient) error {
-	session, err := concurrency.NewSession(etcd, concurrency.WithTTL(2), concurrency.WithContext(ctx))
-	if err != nil {
-		return err
+var errGaveUp = errors.New("the client has given up")
+
+// acquire waits for the lock, on a random API. Some clients give up, and get neither a holder nor
+// an error. The others wait until the lock is provably stuck: it is free, and has not moved for
+// longer than the faults explain.
+func (l *lock) acquire(p *program, etcd *clientv3.Client) (*holder, error) {
+	c, ttl := l.c, 2*time.Second
+	ctx, cancel := context.WithCancelCause(context.Background())
+	defer cancel(nil)
+	if rand.N(4) == 0 {
+		time.AfterFunc(logUniform(time.Millisecond, 2*time.Second), func() { cancel(errGaveUp) })
 	}
-	defer session.Close() // that releases the lock, unless ctx has ended; the lease then expires
-	var held struct{ Key []byte }
-	switch mutex := concurrency.NewMutex(session, name); pick("recipe", "grpc", "json") {
-	case "recipe":
-		err = mutex.Lock(ctx)
-		held.Key = []byte(mutex.Key())
-	case "grpc":
-		// The service's messages are not public. This one has the same encoding as its request.
-		request := &mvccpb.KeyValue{Key: []byte(name), CreateRevision: int64(session.Lease())}
-		err = conn.Invoke(ctx, "/v3lockpb.Lock/Lock", request, &emptypb.Empty{})
-		held.Key = fmt.Appendf(nil, "%s/%x", name, session.Lease())
-	default:
-		body, _ := json.Marshal(object{"name": []byte(name), "lease": session.Lease()})
-		if body, err = h.fetch(ctx, http.MethodPost, h.at(0).Etcd, "/v3/lock/lock", body); err == nil {
-			err = json.Unmarshal(body, &held)
+	if c.strict.Load() { // a key that is left in the queue then blocks it
+		ttl = pick(ttl, lockTTL)
+	}
+	go func() {
+		for since := time.Now(); pause(ctx, 200*time.Millisecond); {
+			if !c.calm.Load() || l.holders.Load() > 0 {
+				since = time.Now()
+			}
+			if idle := min(time.Since(since), time.Since(time.Unix(0, l.moved.Load()))); idle > c.patience() {
+				c.failf("locks", "a client still waits for %s, which nobody has held for %v", l.name, idle)
+				cancel(errGaveUp)
+			}
 		}
+	}()
+	c.operations.Add(1)
+	var h *holder
+	var err error
+	if rand.N(3) == 0 {
+		h, err = p.lockWithGo(ctx, l.name, ttl)
+	} else {
+		h, err = lockWithEtcd(ctx, etcd, pick(p.etcd, p.gateway).conn(0), l.name, ttl)
+	}
+	l.moved.Store(time.Now().UnixNano())
+	if err != nil && ctx.Err() != nil && !errors.As(err, new(wrongAnswer)) {
+		return nil, nil
+	}
+	return h, err
+}
+
+// takeTurn acquires the lock, uses it, and releases it.
+func (l *lock) takeTurn(p *program, etcd *clientv3.Client) error {
+	h, err := l.acquire(p, etcd)
+	for h == nil && err == nil {
+		h, err = l.acquire(p, etcd)
 	}
 	if err != nil {
 		return err
 	}
-	queue, err := etcd.Get(ctx, name+"/", clientv3.WithPrefix(),
-		clientv3.WithSort(clientv3.SortByCreateRevision, clientv3.SortAscend))
+	l.holders.Add(1)
+	defer l.holders.Add(-1)
+	defer h.close()
+	fence, err := l.checkPlace(h, etcd)
+	for i := 0; i < 2 && err == nil; i++ {
+		time.Sleep(rand.N(l.pauseMax))
+		err = l.write(h, etcd, fence)
+	}
+	if err == nil && h.proclaim != nil && l.observed.Load() != nil {
+		err = l.proclaim(h, p)
+	}
 	if err != nil {
 		return err
 	}
-	place := slices.IndexFunc(queue.Kvs, func(k *mvccpb.KeyValue) bool { return bytes.Equal(k.Key, held.Key) })
-	if place < 0 {
-		return nil // its lease has expired
-	} else if place > 0 {
-		c.failf("locks", "%s has got the lock with %d keys before it", held.Key, place)
-	}
-	fence := queue.Kvs[place].CreateRevision
-	for range 2 {
-		pause(ctx, pauseMax)
-		r, err := etcd.Txn(ctx).If(clientv3.Compare(clientv3.CreateRevision(string(held.Key)), "=", fence)).
-			Then(clientv3.OpPut(name+"-fence", strconv.FormatInt(fence, 10), clientv3.WithPrevKV())).Commit()
-		if err != nil || !r.Succeeded {
+	return l.c.try(func(ctx context.Context) error {
+		if err := h.release(ctx); err != nil || !l.c.strict.Load() { // a delayed call may write the key again
 			return err
+		}
+		r, err := etcd.Get(ctx, h.key)
+		if err == nil && r.Count > 0 {
+			err = fmt.Errorf("%s exists after its release", h.key)
+		}
+		return err
+	})
+}
+
+// checkPlace verifies that the holder's key is the oldest, and returns its fencing token.
+func (l *lock) checkPlace(h *holder, etcd *clientv3.Client) (fence int64, err error) {
+	err = l.c.try(func(ctx context.Context) error {
+		queue, err := etcd.Get(ctx, l.name+"/", clientv3.WithPrefix(),
+			clientv3.WithSort(clientv3.SortByCreateRevision, clientv3.SortAscend))
+		if err != nil {
+			return err
+		}
+		switch place := slices.IndexFunc(queue.Kvs, func(k *mvccpb.KeyValue) bool { return string(k.Key) == h.key }); {
+		case place < 0:
+			return h.lost(ctx)
+		case place > 0:
+			l.c.failf("locks", "%s has got the lock with %d keys before it", h.key, place)
+		}
+		fence = queue.Kvs[0].CreateRevision
+		return nil
+	})
+	return fence, err
+}
+
+// lost returns the error for a holder whose key is gone. It is a wrongAnswer unless the lease can
+// have expired.
+func (h *holder) lost(ctx context.Context) error {
+	return errors.Join(fmt.Errorf("the holder's key %s is gone", h.key), h.mayBeLost(ctx))
+}
+
+// write writes the holder's fencing token if it still has the lock. That token must never decrease.
+func (l *lock) write(h *holder, etcd *clientv3.Client, fence int64) error {
+	return l.c.try(func(ctx context.Context) error {
+		r, err := etcd.Txn(ctx).If(clientv3.Compare(clientv3.CreateRevision(h.key), "=", fence)).
+			Then(clientv3.OpPut(l.name+"-fence", strconv.FormatInt(fence, 10), clientv3.WithPrevKV())).Commit()
+		if err != nil {
+			return err
+		} else if !r.Succeeded {
+			return h.lost(ctx)
 		}
 		before := r.Responses[0].GetResponsePut().GetPrevKv().GetValue()
 		if other, _ := strconv.ParseInt(string(before), 10, 64); other > fence {
-			c.failf("locks", "the holder with fencing token %d wrote after the one with %d", fence, other)
+			l.c.failf("locks", "the holder with fencing token %d wrote after the one with %d", fence, other)
 		}
-	}
-	return nil
+		return nil
+	})
+}
+
+// proclaim publishes a value as the leader. After the faults, other clients must see the holder
+// and its value.
+func (l *lock) proclaim(h *holder, p *program) error {
+	return l.c.try(func(ctx context.Context) error {
+		if err := h.proclaim(ctx, h.key); err != nil || !l.c.calm.Load() {
+			return err
+		}
+		if leader, err := p.leader(ctx, l.name); err != nil {
+			return err
+		} else if leader != h.key {
+			return h.lost(ctx)
+		}
+		for end := time.Now().Add(l.c.patience()); l.observed.Load() != h.key; time.Sleep(20 * time.Millisecond) {
+			if time.Now().After(end) {
+				l.c.failf("locks", "an observer still sees %q instead of %q", l.observed.Load(), h.key)
+				break
+			}
+		}
+		return nil
+	})
 }

@@ -1,6 +1,7 @@
 package workloads
 
 import (
+	"bytes"
 	"context"
 	_ "embed"
 	"fmt"
@@ -69,29 +70,39 @@ func (c *Clients) runRequests(ctx context.Context) {
 			if r.port == "admin" {
 				via, address = plain, node.Admin
 			}
-			call, cancel := c.call(ctx)
-			if response, err := via.send(call, r.method, address, r.path, []byte(r.body), r.header...); err == nil {
-				body, err := io.ReadAll(response.Body)
-				response.Body.Close()
-				c.checkNoSecret("the response to "+r.line, fmt.Sprint(response.Header, string(body)))
-				if err == nil { // a body that is cut off may lack the reason for its status
-					c.checkResponse(r, response, string(body))
+			c.checkError(r.line, c.try(func(ctx context.Context) error {
+				response, err := via.send(ctx, r.method, address, r.path, []byte(r.body), r.header...)
+				if err != nil {
+					return err
 				}
-			}
-			cancel()
+				defer response.Body.Close()
+				body, err := io.ReadAll(response.Body)
+				c.checkNoSecret("the response to "+r.line, fmt.Sprint(response.Header, string(body)))
+				if err != nil { // a body that is cut off may lack the reason for its status
+					return err
+				}
+				return r.checkResponse(response.StatusCode, body)
+			}))
 		}
 	})
 }
 
-func (c *Clients) checkResponse(r request, response *http.Response, body string) {
-	if err := engine.Linked().Require(engine.MemberChanges); err != nil && strings.Contains(body, err.Error()) {
+// checkResponse returns an error for an unexpected status. It is a wrongAnswer unless the status
+// reports a temporary failure.
+func (r request) checkResponse(status int, body []byte) error {
+	says := func(text string) bool { return bytes.Contains(body, []byte(text)) }
+	if err := engine.Linked().Require(engine.MemberChanges); err != nil && says(err.Error()) {
 		r.statuses = []int{http.StatusBadRequest}
 	}
-	temporary := slices.Contains([]int{307, 408, 429, 503, 504, 507}, response.StatusCode) ||
-		response.StatusCode == http.StatusInternalServerError && (body == "" || strings.Contains(body, "timed out"))
-	// A client that "stalls" pauses in the middle of its body may be told so.
-	if !temporary && !strings.Contains(body, "body-timeout") && !slices.Contains(r.statuses, response.StatusCode) {
-		c.failf("responses", "%s: status %d: %.300s", r.line, response.StatusCode, body)
+	switch err := (&statusError{status, body}); {
+	case slices.Contains(r.statuses, status):
+		return nil
+	case slices.Contains([]int{307, 408, 429, 503, 504, 507}, status),
+		status == http.StatusInternalServerError && (len(body) == 0 || says("timed out")),
+		says("body-timeout"): // a client that "stalls" pauses in the middle of its body
+		return err
+	default:
+		return wrongAnswer{err}
 	}
 }
 

@@ -2,6 +2,7 @@ package workloads
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -58,13 +59,12 @@ func (c *Clients) runResponses(ctx context.Context) {
 		defer gateway.Close()
 		read := func(ctx context.Context) error { return c.readManyTimes(ctx, pick(plain, plain, gateway)) }
 		watch := func(ctx context.Context) error { return c.watchManyTimes(ctx, plain) }
-		for pause(ctx, 4*time.Second) {
+		c.repeat(ctx, "liveness", "a large response", 4*time.Second, func() error {
 			c.operations.Add(1)
-			call, cancel := c.maybeCancel(ctx, 3*callTimeout)
-			c.checkError(wayEtcd, pick(read, read, watch)(call))
-			cancel()
-		}
-		c.eventually("liveness", "a large response does not arrive", pick(read, watch))
+			call, cancel := c.maybeCancel(context.Background(), 3*callTimeout)
+			defer cancel()
+			return pick(read, read, watch)(call)
+		})
 	})
 }
 
@@ -92,6 +92,7 @@ func (c *Clients) readManyTimes(ctx context.Context, e *etcdClient) error {
 	for _, op := range []clientv3.Op{pick(txn(reads...), txn(append(reads, remove, read)...)), remove, read} {
 		r, err := kv.Do(ctx, op)
 		if slices.Contains(etcdRefusals, err) {
+			c.checkError("a large response", err)
 			continue
 		} else if err != nil {
 			return err
@@ -137,6 +138,11 @@ func (c *Clients) watchManyTimes(ctx context.Context, e *etcdClient) error {
 		var r *pb.WatchResponse
 		if r, err = stream.Recv(); r.GetCanceled() {
 			canceled++
+			if r.CompactRevision != 0 {
+				c.checkCompacted("a watch among many", uint64(from-1))
+			} else {
+				c.checkError("a watch among many", errors.New(r.CancelReason))
+			}
 		}
 		for _, event := range r.GetEvents() {
 			if served[r.WatchId] {

@@ -37,7 +37,7 @@ func (c *Clients) runRevocation(ctx context.Context) {
 			watch, connections := c.openWatcher(watchWay, former)
 			defer connections.Close()
 			for pause(using, time.Second) {
-				_ = watch(using, node, "hot-", c.changes.revision()+1, func(changes []change, _ uint64) {
+				_ = watch(using, node, watchPrefix("hot-", c.changes.revision()+1), func(changes []event, _ uint64) {
 					if len(changes) > 0 && revoked.Load() {
 						c.failf("access", "a watcher on %s with a revoked token got %v", watchWay, changes[0])
 					}

@@ -46,7 +46,7 @@ func (c *Clients) checkSilence(r *rand.Rand) {
 	defer connections.Close()
 	go func() {
 		for pause(ctx, 100*time.Millisecond) {
-			_ = watch(ctx, watchNode, silencePrefix, first.Revision+1, func(changes []change, _ uint64) {
+			_ = watch(ctx, watchNode, watchPrefix(silencePrefix, first.Revision+1), func(changes []event, _ uint64) {
 				for _, e := range changes {
 					seen.Store(e.key, true)
 				}

@@ -1,286 +1,223 @@
 package workloads
 
 import (
-	"bufio"
-	"bytes"
+	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"math/rand/v2"
-	"net/http"
-	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/cespare/xxhash/v2"
-	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"go.etcd.io/etcd/api/v3/mvccpb"
-	clientv3 "go.etcd.io/etcd/client/v3"
-
-	"github.com/lockstepdb/lockstep/chaos/driver/native"
-	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/recipes"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// watchWays are the protocols that have watches.
-var watchWays = []string{native.Stream, wayHTTP, wayEtcd, wayGateway}
-
-var errCompacted = errors.New("compacted")
-
-// yieldFunc takes one message of a watch. complete is the revision up to which all changes have
-// been delivered, or 0.
-type yieldFunc func(changes []change, complete uint64)
-
-// watchFunc watches a prefix at a node, from a revision, until ctx ends or the stream fails.
-type watchFunc func(ctx context.Context, node int, prefix string, from uint64, yield yieldFunc) error
-
-// openWatcher returns the watchFunc for a way and a caller, with its connections.
-func (c *Clients) openWatcher(way, caller string) (watchFunc, io.Closer) {
-	switch all := c.addresses(caller); way {
-	case wayHTTP:
-		h := newHTTPClient(all)
-		return h.watch, h
-	case wayEtcd, wayGateway:
-		e := newEtcdClient(all, way == wayGateway)
-		return e.watch, e
-	}
-	g := c.openGo(caller)
-	return g.watch, g
-}
-
-// runWatches follows chaos's keys on several APIs. Watchers read slowly or not at all, leave, and
-// resume at any node. After the faults each must catch up.
+// runWatches follows chaos's keys, and those of the other workloads, on several APIs. Watchers read
+// slowly or not at all, leave, and resume at any node. After the faults each must catch up.
 func (c *Clients) runWatches(ctx context.Context) {
 	// Watchers on one API of one node share more of its state.
 	together, way, node := rand.N(2) == 0, pick(watchWays...), c.anyNode()
-	own := rand.N(3) == 0
-	if own {
-		go c.writeTwins(ctx)
-	}
-	c.spawn(pick(3, 4), func(i int) {
-		w := watched{way: pick(watchWays...), prefix: pick("hot-", "hot-00", "key-", "pair-"), first: 1}
-		if own {
-			w.prefix = twins[i%2]
-		}
-		at := c.anyNode
-		if i == 0 {
-			w.prefix = "" // for the changes that no client was told of
-		} else if together {
-			w.way, at = way, func() int { return node }
-		}
-		watch, connections := c.openWatcher(w.way, pick(Admin, reader))
-		defer connections.Close()
-		defer func() { c.changes.recordWatcher(w) }()
-		var reached atomic.Uint64
-		following, stop := context.WithCancel(context.Background())
-		go func() {
-			defer stop()
-			<-ctx.Done()
-			if !slices.Contains(twins, w.prefix) {
-				c.awaitWatcher(w.way, w.prefix, &reached)
+	var running sync.WaitGroup
+	defer running.Wait()
+	running.Go(func() { c.writeTwins(ctx) })
+	c.inPrograms(func(i int, p *program) {
+		var watchers sync.WaitGroup
+		for n := range pick(1, 1, 2) {
+			w := &watcher{c: c, p: p, slow: !c.calm.Load() && rand.N(2) == 0}
+			w.way, w.watchRequest = pick(watchWays...), c.drawWatch(p)
+			if i == 0 && n == 0 { // for the changes that no client was told of
+				w.watchRequest = watchPrefix("", c.changes.revision()+1)
+				w.previous = rand.N(2) == 0
+			} else if together {
+				w.way, w.node = way, node
 			}
-		}()
-		for slow := rand.N(2) == 0; pause(following, 200*time.Millisecond); {
-			length := pick(logUniform(100*time.Microsecond, time.Second), rand.N(recoveryMax))
-			stream, cancel := context.WithTimeout(following, length)
-			var pending []change
-			c.operations.Add(1)
-			err := watch(stream, at(), w.prefix, w.last+1, func(changes []change, complete uint64) {
-				for _, e := range changes {
-					if e.revision <= w.last || len(pending) > 0 && e.revision < pending[len(pending)-1].revision {
-						c.failf("changes", "a watcher on %s got %v again, or out of order", w.way, e)
-					}
-					pending = append(pending, e)
-				}
-				// A message may end within a revision.
-				for len(pending) > 0 && pending[0].revision <= complete {
-					w.changes, pending = append(w.changes, pending[0]), pending[1:]
-				}
-				w.last = max(w.last, complete)
-				reached.Store(w.last)
-				if slow && rand.N(30) == 0 {
-					pause(ctx, pick(time.Second, 6*time.Second))
-				}
+			watchers.Go(func() {
+				c.repeat(ctx, "liveness", w.String(), 200*time.Millisecond, func() error { return w.follow(ctx) })
+				c.changes.recordWatcher(w.watched)
 			})
-			c.checkError(w.way, err)
-			if cancel(); errors.Is(err, errCompacted) {
-				c.changes.recordWatcher(w)
-				w.last = max(w.last, c.changes.revision())
-				w.first, w.changes = w.last+1, nil
-			}
 		}
+		watchers.Wait()
 	})
 }
 
-// twins are two keys that always change together, and that have watchers of their own.
-var twins = []string{ownPrefix + "twin-a", ownPrefix + "twin-b"}
-
-// writeTwins writes often, or so rarely that the watchers get reports of progress.
-func (c *Clients) writeTwins(ctx context.Context) {
-	kv := c.open(wayHTTP, Admin)
-	defer kv.Close()
-	for pauseMax := pick(time.Second, 12*time.Second); pause(ctx, pauseMax); {
-		o, repeats := transaction(), pick(1, 200)
-		for _, key := range twins {
-			value := strings.Repeat(fmt.Sprint(key, rand.Uint32()), repeats)
-			o.Transaction.Then = append(o.Transaction.Then, history.Step{Kind: history.Put, Key: key, Value: value})
-		}
-		call, cancel := c.call(ctx)
-		r, _ := kv.execute(call, o, 0)
-		cancel()
-		c.changes.recordWrite(wayHTTP, &o, &r)
+// drawWatch returns a random watch on keys that a program may read.
+func (c *Clients) drawWatch(p *program) watchRequest {
+	q := pick(watchPrefix(tenantPrefix, 0), watchRequest{key: pick(twins...)}, watchRequest{key: twins[0], end: twins[1]})
+	if p.caller == Admin && rand.N(3) > 0 {
+		q = watchPrefix(pick("hot-", "hot-00", "key-", "pair-"), 0)
 	}
+	now, filter := c.changes.revision(), rand.N(8)
+	q.from = pick(0, now+1-rand.N(min(now, 200)+1), now+1+rand.N[uint64](10))
+	q.previous, q.progress = rand.N(2) == 0, rand.N(4) == 0
+	q.noPuts, q.noDeletes = filter == 0, filter == 1
+	return q
 }
 
-// awaitWatcher verifies that a watcher reaches a change that is made after the faults. Chaos's
-// workload is still running, and provides it.
-func (c *Clients) awaitWatcher(way, prefix string, reached *atomic.Uint64) {
-	before := c.changes.revision()
-	for end := time.Now().Add(2 * recoveryMax); reached.Load() <= before; time.Sleep(100 * time.Millisecond) {
+// watcher is a watch that continues over several streams.
+type watcher struct {
+	watched
+	c    *Clients
+	p    *program
+	node int // 0 for a random one
+	slow bool
+
+	confirmed atomic.Bool   // the current stream has answered
+	reached   atomic.Uint64 // watched.last, for other goroutines
+}
+
+// follow resumes the watch on a new stream, for a random time or until ctx ends. After the faults
+// the stream stays open until it has caught up, since a new one would hide a stall. follow returns
+// nil if it has.
+func (w *watcher) follow(ctx context.Context) error {
+	c, q, known := w.c, w.watchRequest, w.c.changes.revision()
+	if w.first == 0 && q.from > 0 {
+		w.first, w.last = q.from, q.from-1
+	}
+	if w.first > 0 {
+		q.from = w.last + 1
+	}
+	w.confirmed.Store(false)
+	w.reached.Store(w.last)
+	stream, cancel := context.WithCancelCause(context.Background())
+	defer cancel(nil)
+	length := pick(logUniform(100*time.Microsecond, time.Second), rand.N(recoveryMax))
+	go func() {
+		select {
+		case <-time.After(length):
+		case <-ctx.Done():
+		case <-stream.Done():
+		}
+		if c.calm.Load() {
+			w.awaitCatchUp(stream)
+		}
+		cancel(errLeft)
+	}()
+	var pending []event
+	c.operations.Add(1)
+	err := w.p.watcher(w.way)(stream, cmp.Or(w.node, c.anyNode()), q, func(events []event, complete uint64) {
+		if w.first == 0 {
+			w.begin(known, events, complete)
+		}
+		pending = w.take(append(pending, events...), complete)
+		w.confirmed.Store(true)
+		if w.slow && rand.N(30) == 0 {
+			pause(ctx, pick(time.Second, 6*time.Second))
+		}
+	})
+	switch {
+	case errors.Is(err, errCompacted):
+		c.checkCompacted(w.String(), w.last+1)
+		c.changes.recordWatcher(w.watched)
+		_, floor := c.Revisions()
+		w.first, w.last, w.events = floor+1, floor, nil
+		return w.follow(ctx)
+	case context.Cause(stream) == errLeft && !errors.As(err, new(wrongAnswer)):
+		return nil
+	}
+	return err
+}
+
+var errLeft = errors.New("the watcher has left")
+
+// begin takes the first message of a watch from now. known had been reached before it was opened.
+func (w *watcher) begin(known uint64, events []event, complete uint64) {
+	if len(events) > 0 {
+		complete = events[0].revision - 1
+	}
+	// Without a quorum, some clients of etcd's API begin at the node's own revision.
+	if linearizable := w.way != wayEtcd && w.way != wayGateway; complete < known && (linearizable || w.c.strict.Load()) {
+		w.c.failf("changes", "%v begins after revision %d, but was opened after %d", w, complete, known)
+	}
+	w.first, w.last = complete+1, complete
+}
+
+// take records the events up to the revision complete, and returns the others: a message may end
+// within a revision.
+func (w *watcher) take(events []event, complete uint64) []event {
+	newest, floor := w.c.Revisions()
+	if complete > max(newest, w.first-1) {
+		w.c.failf("changes", "%v is told of revision %d, but the store is at %d", w, complete, newest)
+	}
+	n := 0
+	for i, e := range events {
+		if e.revision <= w.last || (i > 0 && e.revision < events[i-1].revision) {
+			w.c.failf("changes", "%v got %v again, or out of order", w, e)
+		}
+		if e.revision <= complete {
+			// As in etcd, an event at the compacted revision may lack the previous value.
+			events[i].hasPrevious = e.previous != item{} || (w.previous && e.revision > floor)
+			n++
+		}
+		if !w.previous && (e.previous != item{}) {
+			w.c.failf("changes", "%v got %v with a previous value, which it did not ask for", w, e)
+		}
+	}
+	w.c.changes.recordEvents(events[:n])
+	w.events, w.last = append(w.events, events[:n]...), max(w.last, complete)
+	w.reached.Store(w.last)
+	return events[n:]
+}
+
+// awaitCatchUp verifies that a stream answers and delivers the changes that other clients have
+// seen, unless it ends. With reports of progress it must also reach the store's revision.
+func (w *watcher) awaitCatchUp(stream context.Context) {
+	target, patience := w.c.changes.lastMatching(w.watchRequest), w.c.patience()
+	if w.progress && !w.c.strict.Load() {
+		target = w.c.changes.revision()
+	}
+	for end := time.Now().Add(patience); !w.confirmed.Load() || w.reached.Load() < target; {
+		if !pause(stream, 100*time.Millisecond) {
+			return
+		}
 		if time.Now().After(end) {
-			c.failf("liveness", "%v after the faults, a watcher of %q on %s is at revision %d of %d",
-				2*recoveryMax, prefix, way, reached.Load(), c.changes.revision())
+			w.c.failf("liveness", "%v is at revision %d of %d, after %v without faults (confirmed: %v)",
+				w, w.reached.Load(), target, patience, w.confirmed.Load())
 			return
 		}
 	}
 }
 
-func changeOf(revision uint64, key, value []byte, deleted bool) change {
-	if deleted {
-		return change{revision, string(key), 0}
-	}
-	return change{revision, string(key), xxhash.Sum64(value)}
-}
+// twins are two keys that always change together, and that have watchers of their own.
+var twins = []string{tenantPrefix + "twin-a", tenantPrefix + "twin-b"}
 
-// goClient is Lockstep's Go client, with the addresses of the nodes.
-type goClient struct {
-	*client.Client
-	addresses []string
-}
-
-func (c *Clients) openGo(caller string) goClient {
-	config := client.Config{Timeout: callTimeout}
-	for _, a := range c.addresses(caller) {
-		config.Addresses, config.TLS, config.Token = append(config.Addresses, a.GRPC), a.TLS, a.Token
-	}
-	g, err := client.New(config)
+// writeTwins writes often, or so rarely that the watchers get reports of progress. After the faults
+// a copy that recipes.Follow keeps must show each write.
+func (c *Clients) writeTwins(ctx context.Context) {
+	p := c.programs[0]
+	following, stop := context.WithCancel(context.Background())
+	defer stop()
+	local, err := recipes.Follow(following, p.native.Client, []byte(tenantPrefix+"twin-"))
 	if err != nil {
-		panic(err) // only for a malformed address
+		c.failf("needless-error", "Follow has not waited for the cluster: %v", err)
+		return
 	}
-	return goClient{g, config.Addresses}
-}
-
-func (g goClient) at(node int) client.Option { return client.Node(g.addresses[node-1]) }
-
-func (g goClient) watch(ctx context.Context, node int, prefix string, from uint64, yield yieldFunc) error {
-	options := []client.WatchOption{client.Since(from), g.at(node), client.WithPrevious()}
-	for b, err := range g.WatchBatches(ctx, []byte(prefix), options[:1+rand.N(3)]...) {
-		if errors.Is(err, client.ErrCompacted) {
-			return errCompacted
-		} else if err != nil {
-			return err
-		}
-		var changes []change
-		for _, e := range b.Changes {
-			changes = append(changes, changeOf(e.ModRevision, e.Key, e.Value, e.Deleted))
-		}
-		yield(changes, b.Revision)
-	}
-	return nil
-}
-
-// watch uses lines of JSON, or server-sent events.
-func (h *httpClient) watch(ctx context.Context, node int, prefix string, from uint64, yield yieldFunc) error {
-	path := fmt.Sprintf("/watch?prefix=%s&revision=%d%s", prefix, from, pick("", "&previous=true", "&progress=true"))
-	response, err := h.send(ctx, http.MethodGet, h.at(node).HTTP, path, nil, "Accept", pick("*/*", "text/event-stream"))
-	if err != nil {
-		return err
-	}
-	defer response.Body.Close()
-	if response.StatusCode == http.StatusGone {
-		return errCompacted
-	} else if response.StatusCode != http.StatusOK {
-		return &statusError{status: response.StatusCode}
-	}
-	for lines := bufio.NewReader(response.Body); ; {
-		text, err := lines.ReadBytes('\n')
-		if err != nil {
-			return err
-		}
-		var line struct {
-			Revision uint64
-			More     bool
-			Changes  []keyJSON
-			Error    *struct{ Reason string }
-		}
-		if text = bytes.TrimPrefix(text, []byte("data: ")); text[0] != '{' {
-			continue // another field of an event
-		}
-		switch err := json.Unmarshal(text, &line); {
-		case err != nil:
-			return err
-		case line.Error != nil && bytes.Contains(bytes.ToLower(text), []byte("compacted")):
-			return errCompacted
-		case line.Error != nil:
-			return errors.New(line.Error.Reason)
-		case line.More:
-			line.Revision = uint64(line.Changes[len(line.Changes)-1].ModRevision - 1)
-		}
-		var changes []change
-		for _, k := range line.Changes {
-			key := append(k.KeyBase64, k.Key...)
-			changes = append(changes, changeOf(uint64(k.ModRevision), key, []byte(k.Value), k.Deleted))
-		}
-		yield(changes, line.Revision)
-	}
-}
-
-// watch uses clientv3's Watcher, which reads whatever arrives, or a plain stream, which does not.
-func (e *etcdClient) watch(ctx context.Context, node int, prefix string, from uint64, yield yieldFunc) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	deliver := func(events []*mvccpb.Event) {
-		var changes []change
-		for _, e := range events {
-			kv := e.Kv
-			changes = append(changes, changeOf(uint64(kv.ModRevision-1), kv.Key, kv.Value, e.Type == mvccpb.DELETE))
-		}
-		if len(changes) > 0 {
-			yield(changes, changes[len(changes)-1].revision)
-		}
-	}
-	create := &pb.WatchCreateRequest{Key: []byte{0}, RangeEnd: []byte{0}, StartRevision: toEtcd(int64(from)),
-		PrevKv: rand.N(2) == 0}
-	if prefix != "" {
-		create.Key, create.RangeEnd = []byte(prefix), []byte(history.PrefixEnd(prefix))
-	}
-	if e.gateway == nil && rand.N(2) == 0 {
-		ctx = pick(ctx, clientv3.WithRequireLeader(ctx))
-		for r := range e.client(node).Watch(ctx, prefix, clientv3.WithPrefix(), clientv3.WithRev(create.StartRevision),
-			clientv3.WithFragment()) {
-			if r.CompactRevision != 0 {
-				return errCompacted
+	c.repeat(ctx, "liveness", "a copy of two keys", pick(time.Second, 12*time.Second), func() error {
+		o, kind, repeats := transaction(), pick(history.Put, history.Put, history.Put, history.Delete), pick(1, 200)
+		for _, key := range twins {
+			step := history.Step{Kind: kind, Key: key}
+			if kind == history.Put {
+				step.Value = strings.Repeat(fmt.Sprint(key, rand.Uint32()), repeats)
 			}
-			deliver(r.Events)
+			o.Transaction.Then = append(o.Transaction.Then, step)
 		}
-		return ctx.Err()
-	}
-	stream, err := pb.NewWatchClient(e.conn(node)).Watch(ctx)
-	if err == nil {
-		err = stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: create}})
-	}
-	for err == nil {
-		var r *pb.WatchResponse
-		switch r, err = stream.Recv(); {
-		case r.GetCompactRevision() != 0:
-			return errCompacted
-		case r.GetCanceled():
-			return errors.New(r.CancelReason)
-		}
-		deliver(r.GetEvents())
-	}
-	return err
+		return c.try(func(ctx context.Context) error {
+			r, err := p.http.Transact(ctx, o, 0)
+			c.changes.recordWrite(wayHTTP, &o, &r)
+			if err != nil || !c.calm.Load() || kind == history.Delete {
+				return err
+			}
+			if err := local.Wait(ctx, r.Revision); err != nil {
+				return err
+			}
+			// A write of unknown outcome may have followed.
+			if got := local.Get([]byte(twins[1])); got.Found && got.ModRevision <= r.Revision &&
+				string(got.Value) != o.Transaction.Then[1].Value {
+				return wrongAnswer{fmt.Errorf("the copy has revision %d instead of %d", got.ModRevision, r.Revision)}
+			}
+			return nil
+		})
+	})
 }

@@ -1,0 +1,109 @@
+package workloads
+
+import (
+	"context"
+	"errors"
+	"regexp"
+	"time"
+)
+
+const (
+	// strictTime is how long the steady workloads begin new rounds in the strict phase.
+	strictTime = 3 * time.Second
+	// answerMax is how long a healthy cluster may take to deliver a change, to hand over a lock or
+	// to expire a lease that is due. That allows for the slowest disk, and for the second between
+	// the entries with which an idle leader advances the time of leases.
+	answerMax = 1500 * time.Millisecond
+)
+
+// runStrictPhase runs the steady workloads again, on a healthy cluster without faults and without
+// clients that misbehave. Their connections are new, so no error has a cause in the past. Every
+// error of these workloads and of chaos's clients then fails the seed; see checkError.
+func (c *Clients) runStrictPhase() {
+	c.Logf("the strict phase begins; n%d leads", c.awaitLeader("liveness"))
+	ctx, cancel := context.WithTimeout(context.Background(), strictTime)
+	defer cancel()
+	c.strict.Store(true)
+	c.startWorkloads(ctx, func(w workload) bool { return w.steady })
+	c.awaitWorkloads()
+	c.strict.Store(false)
+	c.Logf("the strict phase is over")
+}
+
+// patience returns how long a client waits for something that a healthy cluster does at once.
+func (c *Clients) patience() time.Duration {
+	if c.strict.Load() && !c.SmallLimits {
+		return answerMax
+	}
+	return recoveryMax
+}
+
+// repeat runs rounds of a workload until ctx ends, with pauses of up to pauseMax. It then goes on
+// until a round that began after the faults has succeeded. So each kind of call that every round
+// makes must succeed at least once.
+func (c *Clients) repeat(ctx context.Context, check, what string, pauseMax time.Duration, round func() error) {
+	succeeded := false
+	for pause(ctx, pauseMax) {
+		calm := c.calm.Load()
+		err := round()
+		c.checkError(what, err)
+		succeeded = succeeded || (calm && err == nil)
+	}
+	if !succeeded {
+		c.eventually(check, what+" fails", func(context.Context) error {
+			err := round()
+			c.checkError(what, err)
+			return err
+		})
+	}
+}
+
+// try makes one call of a round, within callTimeout. The end of the workload does not cancel it, so
+// a call without an answer is an error.
+func (c *Clients) try(f func(context.Context) error) error {
+	ctx, cancel := c.call(context.Background())
+	defer cancel()
+	return f(ctx)
+}
+
+// wrongAnswer is an error that no fault can excuse.
+type wrongAnswer struct{ error }
+
+var (
+	// corruption matches the errors of a client that got bytes which break HTTP, TLS or protobuf.
+	// No fault of the network changes a byte. A stream alone gets PROTOCOL_ERROR if it is not read.
+	corruption = regexp.MustCompile(`connection error: PROTOCOL_ERROR|(FRAME_SIZE|FLOW_CONTROL|COMPRESSION)_ERROR|` +
+		`frame too large|malformed HTTP|bad record MAC|failed to unmarshal the received|invalid character`)
+	// redirect matches the refusal of a follower that leaves the request to the leader.
+	redirect = regexp.MustCompile(`not leader|status 307`)
+	// limitReached matches the errors that small limits cause, also that of connections.
+	limitReached = regexp.MustCompile(`too many|session-expired`)
+)
+
+// checkError records a violation if an error, which may be nil, shows more than a fault can cause.
+// In the strict phase only the settings can cause one.
+func (c *Clients) checkError(what string, err error) {
+	if err == nil {
+		return
+	}
+	text := err.Error()
+	c.checkNoSecret("an error on "+what, text)
+	redirects := c.Config.Server.Writes != "forward" || !c.Config.Server.FollowerReads
+	switch text = text[:min(len(text), 500)]; {
+	case corruption.MatchString(text), errors.As(err, new(wrongAnswer)):
+		c.failf("protocol", "%s: %s", what, text)
+	case !c.strict.Load():
+	case redirects && redirect.MatchString(text):
+	case c.SmallLimits && limitReached.MatchString(text):
+	default:
+		c.failf("needless-error", "%s, in a healthy cluster: %s", what, text)
+	}
+}
+
+// checkCompacted verifies a node's claim that the changes of a revision are no longer available.
+func (c *Clients) checkCompacted(who string, revision uint64) {
+	if _, floor := c.Revisions(); revision > floor {
+		c.failf("needless-error", "%s was told that revision %d is compacted, but no node has compacted beyond %d",
+			who, revision, floor)
+	}
+}

@@ -1,0 +1,38 @@
+package workloads
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/cluster/host"
+)
+
+func TestAnErrorNeedsACause(t *testing.T) {
+	redirected, limited := errors.New("status 307"), errors.New("etcdserver: too many requests")
+	for _, test := range []struct {
+		name                string
+		strict, smallLimits bool
+		writes              string
+		err                 error
+		fails               bool
+	}{
+		{name: "a timeout during the faults", err: context.DeadlineExceeded},
+		{name: "a wrong answer during the faults", err: errors.Join(limited, wrongAnswer{limited}), fails: true},
+		{name: "a timeout without faults", strict: true, smallLimits: true, err: context.DeadlineExceeded, fails: true},
+		{name: "a redirect that is configured", strict: true, writes: "redirect", err: redirected},
+		{name: "a redirect that is not", strict: true, writes: "forward", err: redirected, fails: true},
+		{name: "a small limit", strict: true, smallLimits: true, err: limited},
+		{name: "a default limit", strict: true, err: limited, fails: true},
+	} {
+		mark := func(_ time.Time, _, text string) string { return text }
+		c := New(Cluster{Config: host.Default(), MarkFailure: mark, SmallLimits: test.smallLimits}, nil)
+		c.Config.Server.Writes = test.writes
+		c.strict.Store(test.strict)
+		c.checkError("a call", test.err)
+		require.Equal(t, test.fails, c.hasFailed(), test.name)
+	}
+}
