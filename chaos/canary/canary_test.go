@@ -54,14 +54,18 @@ func TestMain(m *testing.M) {
 // canary is a bug of package sim/bugs, and the run that must detect it.
 type canary struct {
 	bug string
-	// finding is a part of the expected violation. Any other violation does not catch the bug.
+	// finding is a part of the expected violation or, if the bug only withholds answers, of the
+	// reason why the run is not checked. Any other finding does not catch the bug.
 	finding string
 	// faults are a subset of the default ones, so that a short run injects those that expose the
 	// bug. Without faults, strace checks the nodes' syncs.
 	faults, length string
 }
 
-const notLinearizable = "the history is not linearizable"
+const (
+	notLinearizable = "the history is not linearizable"
+	notServed       = "no node served a watch of a prefix"
+)
 
 // lostWrite does not depend on timing, so it can run next to other tests.
 var lostWrite = canary{"log-not-flushed", notLinearizable, "crash-all", "10s"}
@@ -76,9 +80,13 @@ var canaries = []canary{
 	{"acknowledged-before-written", notLinearizable, "crash-all", "10s"},
 	{"get-finds-empty-store", notLinearizable, "kill", "10s"},
 	{"future-watch-gets-old-changes", "watches: ", "crash,reset", "10s"},
+	{"prefix-watches-refused", notServed, "pause", "10s"},
+	{"prefix-watch-falsely-compacted", "a later read showed no compaction", "pause", "10s"},
 	{"time-counted-twice", "ended early", "stop,pause", "20s"},
 	{"sync-does-nothing", "fdatasync", "", ""},
 }
+
+func (c canary) withholdsAnswers() bool { return c.finding == notServed }
 
 func TestEveryCanaryHasABug(t *testing.T) {
 	for _, c := range canaries {
@@ -174,6 +182,10 @@ func (c canary) detect(ctx context.Context, binary, dir string, seed uint64) ([]
 	var summary struct{ Failures, Unchecked []string }
 	if err := cmp.Or(ctx.Err(), json.Unmarshal(output.Bytes(), &summary)); err != nil {
 		return nil, fmt.Errorf("the run did not finish: %w", errors.Join(exit, err))
+	}
+	isExpected := func(reason string) bool { return strings.Contains(reason, c.finding) }
+	if slices.ContainsFunc(summary.Unchecked, isExpected) && c.withholdsAnswers() {
+		return summary.Unchecked, nil
 	}
 	if len(summary.Failures) == 0 && exit != nil {
 		return nil, fmt.Errorf("%w; not checked: %q", exit, summary.Unchecked)

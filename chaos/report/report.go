@@ -43,6 +43,7 @@ type view struct {
 	Chart                                template.HTML
 	Seed                                 uint64
 	Failures, Unchecked                  []string
+	Tested                               run.Coverage
 	Facts                                []fact
 	Checks                               []coordination.Row
 	Legend                               []legend
@@ -89,7 +90,7 @@ func viewOf(r *run.Result) view {
 		Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Options.Command, Seed: r.Options.Plan.Seed,
 		Failures: r.Failures, Unchecked: r.Unchecked, Facts: factsOf(r), Checks: r.Checks(),
 		Chart:      timeline(r, slowdown),
-		Operations: operationsOf(r), Nodes: nodesOf(r), Slowdown: slowdown,
+		Operations: operationsOf(r), Nodes: nodesOf(r), Slowdown: slowdown, Tested: r.Coverage(),
 		Legend: []legend{
 			{"done", "acknowledged"}, {"open", "refused or unknown"}, {"p50", "median latency"}, {"p99", "p99 latency"},
 			{"fault", "fault"}, {"none", "no acknowledged write"},

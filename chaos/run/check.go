@@ -16,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/chaos/workload"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -126,6 +127,10 @@ func readHistory(dir string) (*history.History, error) {
 	return h, nil
 }
 
+// attemptsMin is the number of operations of one kind or protocol of which one must succeed. In a
+// short run, a few may all meet a fault.
+const attemptsMin = 20
+
 // conclude records the checker's verdict. It also marks the run as inconclusive if it tested too
 // little, for example if no write succeeded or no fault was injected.
 func (r *run) conclude() {
@@ -170,6 +175,14 @@ func (r *run) conclude() {
 		r.unchecked("no read succeeded after the faults")
 	case r.o.RecoveryMax > 0 && len(res.Faults) > 0 && res.WorstRecovery() == 0:
 		r.unchecked("no recovery was measured, so its limit was not tested")
+	}
+	for _, group := range []map[string]workload.Counts{res.Load.ByKind, res.Load.ByWay} {
+		for _, name := range slices.Sorted(maps.Keys(group)) {
+			if c := group[name]; c.Acknowledged() == 0 && c.All() >= attemptsMin {
+				r.unchecked("none of %s operations of the kind or protocol %q succeeded",
+					human.Thousands(c.All()), name)
+			}
+		}
 	}
 	if res.History.Origin.Torn {
 		r.unchecked("the history is cut short")

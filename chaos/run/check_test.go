@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/chaos/workload"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -54,6 +55,26 @@ func contend(rec *linearizability.Recorder) {
 	_ = rec.Return(b, history.Operation{Outcome: history.Done})
 	c := rec.Invoke(history.Operation{Client: 1, Kind: history.Get, Key: "k"})
 	_ = rec.Return(c, history.Operation{Outcome: history.Done, Observed: history.Of("b")})
+}
+
+func TestEachKindOfOperationMustSucceed(t *testing.T) {
+	res := analyzeHistory(t, &faults.Plan{}, nil, contend)
+	res.Load.ByKind = map[string]workload.Counts{
+		"range": {Refused: attemptsMin}, "rare": {Unknown: attemptsMin - 1}, "swap": {ConditionFailed: 1, Refused: 99},
+	}
+	(&run{o: Options{Plan: &faults.Plan{}}, result: res}).conclude()
+	require.Equal(t, []string{`none of 20 operations of the kind or protocol "range" succeeded`}, res.Unchecked)
+}
+
+func TestCoverageComparesWithWhatWasRequested(t *testing.T) {
+	r := &Result{
+		Options: Options{Rate: 5000, Plan: &faults.Plan{Faults: make([]faults.Fault, 3)}}, Length: 2 * time.Second,
+		Faults: []*faults.Injected{{}, {NotRun: "needs root"}}, CPUWait: 0.2,
+	}
+	r.Load.Total.Done = 2400
+	require.Equal(t, "1,200 of 5,000 requested operations/s; 1 fault injected, 2 skipped", r.Coverage().String())
+	r.CPUWait = 0.8
+	require.Contains(t, r.Coverage().String(), "; busy machine: chaos waited for a CPU 80% of the time")
 }
 
 func TestAHistoryThatShowsSomethingPasses(t *testing.T) {

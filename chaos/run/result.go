@@ -64,6 +64,9 @@ type Result struct {
 	FaultsAt    time.Duration // start of the plan, since the start of the workload
 	HealedAt    time.Duration // end of the plan, when all faults were healed
 	Length      time.Duration // of the workload
+	// CPUWait is the share of the time in which the harness's threads were ready to run that they
+	// spent waiting for a CPU. It is 0 if the system does not report that.
+	CPUWait float64
 
 	History   *history.History
 	Check     verdict.Result

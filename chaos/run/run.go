@@ -308,6 +308,13 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	r.result.Length = r.timeline.Now() // excludes the wait for outstanding operations
 	r.load.Stop()
 	r.result.Load, r.result.Timings = r.timeline.Summary(), r.load.Timings()
+	if !simulated {
+		r.result.CPUWait = measureCPUWait()
+	}
+	// The limits of other clusters, and the simulator's large values, can make a call invalid.
+	if err := r.load.Unexplained(); err != nil && !simulated && !r.cluster.Foreign() {
+		r.fail("a valid call failed: %v", err)
+	}
 	if !healed {
 		cancelCoordination()
 	}

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability"
@@ -63,10 +64,11 @@ type Load struct {
 	working     sync.WaitGroup
 	stored      atomic.Bool
 
-	mu         sync.Mutex
-	keys       map[string]struct{} // the keys on which a write was attempted
-	firstError error               // the error that Trouble returns
-	timings    []Timing
+	mu          sync.Mutex
+	keys        map[string]struct{} // the keys on which a write was attempted
+	firstError  error               // the error that Trouble returns
+	unexplained error               // the error that Unexplained returns
+	timings     []Timing
 }
 
 // connection is a driver.Client that several workers share. Load.Die replaces it, to simulate a
@@ -220,6 +222,10 @@ func (l *Load) Trouble() error {
 	return l.firstError
 }
 
+// Unexplained returns a refusal of the Go client that no fault can explain, or nil. Call it after
+// Stop.
+func (l *Load) Unexplained() error { return l.unexplained }
+
 // worker is one logical client of the history. It has one outstanding operation at a time.
 type worker struct {
 	load       *Load
@@ -296,6 +302,11 @@ func (l *Load) do(c *connection, label string, o operation, timeout time.Duratio
 	}
 	r, err := do(ctx, o.Operation, o.at)
 	l.recordError(err)
+	if !o.Stale && coordination.IsUnexplained(err) { // a node that lags may refuse a stale read
+		l.mu.Lock()
+		l.unexplained = err
+		l.mu.Unlock()
+	}
 	_ = l.o.Recorder.Return(call, r) // the recorder's error is sticky, and fails the run later
 	l.o.Timeline.observe(o.kind, label, o.Writes(), r.Outcome, time.Since(began))
 	if o.Kind == history.Put && r.Outcome == history.Done {

@@ -19,7 +19,9 @@ import (
 // so the verdict is repeated after them.
 func (s *settings) printResult(r *run.Result, dir string) {
 	verdict := formatVerdict(r)
-	fmt.Fprintf(s.Out, "%s\n\n", strings.Join(slices.Concat([]string{verdict}, r.Failures, r.Unchecked), "\n  "))
+	tested := "tested: " + r.Coverage().String()
+	fmt.Fprintf(s.Out, "%s\n%s\n\n",
+		strings.Join(slices.Concat([]string{verdict}, r.Failures, r.Unchecked), "\n  "), tested)
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
 	total := r.Load.Total
@@ -66,7 +68,7 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	s.printOperations(r)
 	s.printFaults(r)
 	s.printSlowdown(r.Slowdown())
-	fmt.Fprintf(s.Out, "\n%s\nsee %s; the same faults again: %s\n", verdict, dir, r.Options.Command)
+	fmt.Fprintf(s.Out, "\n%s\n%s\nsee %s; the same faults again: %s\n", verdict, tested, dir, r.Options.Command)
 }
 
 // formatPeakUsage describes the highest resource usage of any node, and how many processes were
@@ -154,6 +156,7 @@ type summaryJSON struct {
 	Verdict        string                     `json:"verdict"`
 	Failures       []string                   `json:"failures"`
 	Unchecked      []string                   `json:"unchecked"`
+	Tested         run.Coverage               `json:"tested"`
 	Dir            string                     `json:"dir"`
 	Replay         string                     `json:"replay"`
 	Seed           uint64                     `json:"seed"`
@@ -201,7 +204,7 @@ func (s *settings) newSummaryJSON(r *run.Result, dir string) summaryJSON {
 		KeysRead: r.KeysRead, CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage,
 		Porcupine: string(r.Check.Porcupine), Confirmed: r.Check.Confirmed,
 		EtcdVerdict: etcd, LeaderChanges: r.LeaderChanges(), Slowdown: r.Slowdown(),
-		Replacements: r.Replacements(), Report: r.Coordination, Engine: s.Engine}
+		Replacements: r.Replacements(), Report: r.Coordination, Engine: s.Engine, Tested: r.Coverage()}
 }
 
 func (s *settings) printJSON(r *run.Result, dir string) error {

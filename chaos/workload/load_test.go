@@ -1,0 +1,48 @@
+package workload
+
+import (
+	"context"
+	"io"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/linearizability"
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/stretchr/testify/require"
+)
+
+// refusingStore is the driver and the client of a store that refuses every operation.
+type refusingStore struct {
+	slowStore
+	reason client.Reason
+}
+
+func (s refusingStore) Open(string, []driver.Addresses) (driver.Client, error) { return s, nil }
+
+func (s refusingStore) Do(context.Context, history.Operation, int) (history.Operation, error) {
+	return history.Operation{Outcome: history.Refused}, &client.RefusedError{Reason: s.reason}
+}
+
+func TestOnlyARefusalThatNoFaultExplainsIsKept(t *testing.T) {
+	for reason, isKept := range map[client.Reason]bool{
+		policy.ReasonInvalid: true, policy.ReasonNoLeader: false, policy.ReasonDiskFull: false,
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			recorder, err := linearizability.NewRecorder(io.Discard, linearizability.RecorderOptions{})
+			require.NoError(t, err)
+			l, err := Start(Options{
+				Driver: refusingStore{reason: reason}, Addresses: make([]driver.Addresses, 1), Recorder: recorder,
+				Timeline: NewTimeline(), Clients: 1, Rate: 10, Hot: 1, Spread: 1,
+			})
+			require.NoError(t, err)
+			time.Sleep(time.Second)
+			l.Stop()
+			require.NoError(t, recorder.Close())
+			require.Equal(t, isKept, l.Unexplained() != nil, reason)
+		})
+	}
+}
