@@ -8,6 +8,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -252,4 +253,32 @@ func TestAPanicNamesItsNode(t *testing.T) {
 	}
 	r, _ := Simulator(nil).simulate(drawn(t, 4), sim.Options{Events: panicAtRole})
 	require.Regexp(t, `^planted, in .*, during an event of n2$`, r.Failure.Message)
+}
+
+func failAssertion() { invariant.Assert(false, "planted") }
+
+func panicAgain() {
+	if p := recover(); p != nil {
+		panic(p)
+	}
+}
+
+func TestAFailedAssertionNamesItsOwnPlace(t *testing.T) {
+	invariant.Configure(true)
+	for name, f := range map[string]func(){
+		"passed on": func() {
+			defer panicAgain()
+			defer panicAgain()
+			failAssertion()
+		},
+		"during another panic": func() {
+			defer failAssertion()
+			panic("earlier")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			defer func() { require.Contains(t, panicFailure(recover()).Message, "planted, in fleet.failAssertion (") }()
+			f()
+		})
+	}
 }

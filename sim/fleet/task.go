@@ -125,7 +125,8 @@ func panicFailure(v any) *Failure {
 	return &Failure{Kind: Panic, Message: message, Detail: fmt.Sprintf("panic: %v\n\n%s", v, debug.Stack())}
 }
 
-// panicOrigin returns the function that panicked with v, and its file and line.
+// panicOrigin returns the function that panicked with v, and its file and line. A deferred function
+// that calls panic during another panic is taken to pass that one on, and is skipped.
 func panicOrigin(v any) string {
 	pcs := make([]uintptr, 64)
 	pcs = pcs[:runtime.Callers(1, pcs)]
@@ -133,16 +134,21 @@ func panicOrigin(v any) string {
 		pcs = coroutine.Callers()
 	}
 	frames := runtime.CallersFrames(pcs)
-	panicking := false
-	for {
+	origin, panicking := "", false
+	for callee := ""; ; {
 		f, more := frames.Next()
 		isHelper := strings.HasPrefix(f.Function, "runtime.") || strings.Contains(f.Function, "/lib/invariant.")
 		if panicking && !isHelper {
-			return fmt.Sprintf("%s (%s:%d)", filepath.Base(f.Function), filepath.Base(f.File), f.Line)
+			origin = fmt.Sprintf("%s (%s:%d)", filepath.Base(f.Function), filepath.Base(f.File), f.Line)
+			if callee != "runtime.gopanic" { // an assertion or the runtime began this panic
+				return origin
+			}
+			panicking = false
 		}
-		panicking = panicking || f.Function == "runtime.gopanic"
+		callee = f.Function
+		panicking = panicking || callee == "runtime.gopanic"
 		if !more {
-			return ""
+			return origin
 		}
 	}
 }
