@@ -79,7 +79,8 @@ type Load struct {
 	// reached holds the time of each goal's latest success. For a lock it is the time of the
 	// request.
 	reached  [goals]time.Duration
-	timedOut bool // Finish has waited in vain for the goals
+	floor    uint64 // the result of readFloor at the end, if final is true
+	timedOut bool   // Finish has waited in vain for the goals
 }
 
 // Start opens the watch that records every change to the store, and then starts the workers that
@@ -207,6 +208,9 @@ func (l *Load) Finish(timeout time.Duration) {
 		}
 		return l.log.revision() >= newest
 	})
+	if final {
+		l.floor = l.readFloor(l.clients[1])
+	}
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -263,6 +267,9 @@ func (l *Load) Check(h *history.History) (Report, map[int]uint64) {
 		r.Watches.Mismatch = err != nil
 	}
 	r.Watches.addViolation(err)
+	if l.final {
+		r.Watches.addViolation(p.checkCompactedReads(l.floor))
+	}
 	r.Watches.Writes = p.compared
 	r.Leases.check(l.leases, &l.log, uptimeOf(l.probes))
 	r.Locks.check(l.holds, &l.log)

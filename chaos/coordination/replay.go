@@ -170,6 +170,21 @@ func (p *replay) checkResults() error {
 	return nil
 }
 
+// checkCompactedReads returns an error for the first read that was refused as compacted, although
+// its revision was still readable at the end of the run. floor is the oldest such revision.
+func (p *replay) checkCompactedReads(floor uint64) error {
+	for i := range p.h.Operations {
+		o := &p.h.Operations[i]
+		t := o.Transaction
+		if t != nil && t.Failure == history.Compacted && len(t.Then) == 1 &&
+			p.nativeRevision(uint64(t.Then[0].Revision)) >= floor {
+			return fmt.Errorf("%s was refused as compacted, but a later read showed no compaction beyond %d",
+				o.Call(), floor)
+		}
+	}
+	return nil
+}
+
 func sortByKey(events []event) []event {
 	slices.SortStableFunc(events, func(a, b event) int { return cmp.Compare(a.key, b.key) })
 	return events

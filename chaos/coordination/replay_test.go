@@ -101,3 +101,12 @@ func TestResultsMustFitTheLog(t *testing.T) {
 		requireFinding(t, c.want, p.checkResults(), name)
 	}
 }
+
+func TestAReadIsCompactedOnlyBelowTheFloor(t *testing.T) {
+	p := newReplay(&history.History{Operations: []history.Operation{{Kind: history.Transact, Outcome: history.Done,
+		Transaction: &history.Transaction{Kind: history.Steps, Answered: true, Failure: history.Compacted,
+			Then: []history.Step{{Kind: history.Get, Key: "a", Revision: 5}}}}}}, nil, 0)
+	require.ErrorContains(t, p.checkCompactedReads(5), "refused as compacted")
+	require.NoError(t, p.checkCompactedReads(6))
+	require.NoError(t, p.checkCompactedReads(unknownRevision))
+}
