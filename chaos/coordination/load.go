@@ -274,9 +274,10 @@ func (l *Load) Check(h *history.History) (Report, map[int]uint64) {
 	r.Leases.check(l.leases, &l.log, uptimeOf(l.probes))
 	r.Locks.check(l.holds, &l.log)
 
+	wasInterrupted := !l.final && !l.timedOut // which is then the better reason
 	for _, g := range l.missedGoals() {
 		f := r.findingsOf(g)
-		f.requireEvidence(false, goalReasons[min(g, lockAcquired)])
+		f.requireEvidence(wasInterrupted, goalReasons[min(g, lockAcquired)])
 		f.Stalled = f.Stalled || l.timedOut
 	}
 	if len(l.log.gaps) == 0 || !l.o.Compactions {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -264,7 +265,6 @@ func panicAgain() {
 }
 
 func TestAFailedAssertionNamesItsOwnPlace(t *testing.T) {
-	invariant.Configure(true)
 	for name, f := range map[string]func(){
 		"passed on": func() {
 			defer panicAgain()
