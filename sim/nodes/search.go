@@ -45,8 +45,10 @@ type summary struct {
 	Report   string               `json:"report,omitempty"` // a directory
 	Replay   string               `json:"replay,omitempty"` // a command
 	Shrunk   string               `json:"shrunk,omitempty"` // the command for the shrunk plan
-	Coverage map[string]coverage  `json:"coverage,omitempty"`
-	Bugs     []bugSearch          `json:"bugs,omitempty"`
+	// Skipped counts what no check could judge, by kind.
+	Skipped  map[string]int      `json:"not_checked,omitempty"`
+	Coverage map[string]coverage `json:"coverage,omitempty"`
+	Bugs     []bugSearch         `json:"bugs,omitempty"`
 }
 
 type failure struct {
@@ -63,6 +65,12 @@ func (s *summary) add(r *result) {
 		s.Repeated++
 	}
 	s.Virtual, s.Operations, s.Faults = s.Virtual+r.Virtual, s.Operations+r.Operations, s.Faults+r.Faults
+	for what, count := range r.Skipped {
+		if s.Skipped == nil {
+			s.Skipped = map[string]int{}
+		}
+		s.Skipped[what] += count
+	}
 	s.CPU, s.RepeatCPU = s.CPU+r.cpu, s.RepeatCPU+r.secondCPU
 	for _, f := range r.Failures {
 		check, message, _ := strings.Cut(f, ":")
@@ -192,6 +200,11 @@ func (c *command) printTotals(last *result, elapsed time.Duration) {
 		c.printf("unchecked  %s\n", strings.Join(last.Unchecked, "\n           "))
 	} else if s.Unchecked > 0 {
 		c.printf("unchecked  in %s a check had too little evidence\n", human.Count(s.Unchecked, "seed"))
+	}
+	label := "skipped"
+	for _, what := range slices.Sorted(maps.Keys(s.Skipped)) {
+		c.printf("%-10s %s: %s\n", label, what, human.Thousands(s.Skipped[what]))
+		label = ""
 	}
 	c.printf("engine     %s\n", engine.Named(s.Engine))
 	if err := faults.CheckEngine(s.Engine, faults.Wipe); err != nil {

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	"github.com/lockstepdb/lockstep/cluster"
@@ -32,6 +33,11 @@ func (d simDriver) Ways() []string       { return workloads.Ways }
 func (d simDriver) Refusals() []int      { return []int{exitFailure} }
 func (d simDriver) ReplacesItself() bool { return d.sim.setup.config.AutoReplace }
 func (d simDriver) SendsBursts() bool    { return d.sim.setup.has("bursts") }
+
+// ConfigureCoordination tells chaos's watches, leases and locks what the other workloads do.
+func (d simDriver) ConfigureCoordination(o *coordination.Options) {
+	o.Compactions, o.StoredValue = true, d.sim.clients.Encode
+}
 
 func (d simDriver) Open(way string, _ []driver.Addresses) (driver.Client, error) {
 	return d.sim.clients.Open(way)

@@ -23,6 +23,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	chaosreport "github.com/lockstepdb/lockstep/chaos/report"
 	"github.com/lockstepdb/lockstep/chaos/run"
@@ -133,7 +134,7 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 		Clients: s.clients, Rate: s.rate, Hot: hotKeys, Spread: spreadKeys,
 		Coordination: sim.clients.Has("coordination"), Reserve: diskReserve, Progress: sim.noteProgress,
 	})
-	out.Virtual, out.Operations = time.Since(began), sim.clients.Operations()
+	out.Virtual, out.Operations, out.Skipped = time.Since(began), sim.clients.Operations(), sim.clients.Skipped()
 	if result != nil {
 		out.Unchecked, out.Porcupine = result.Unchecked, result.Check.Porcupine
 		if out.Porcupine == verdict.Disagreed {
@@ -146,19 +147,35 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 			}
 			out.Failures = append(out.Failures, withCheckName(failure))
 		}
+		addCoordination(&result.Coordination, out)
 		out.Failures = sim.log.earliestFirst(out.Failures)
 		for _, kind := range result.Kinds() {
 			if out.Faults += kind.Injected; kind.NotRun > 0 && *planFile != "" {
 				out.Unchecked = append(out.Unchecked, kind.Kind+" was not run: "+kind.Why)
 			}
 		}
-		leases, locks := result.Coordination.Leases, result.Coordination.Locks
-		out.Operations += leases.Granted + leases.KeepAlives + locks.Acquired + locks.Accepted + locks.Rejected
 		if result.History != nil {
 			out.Operations += len(result.History.Operations)
 		}
 	}
 	return result, sim.Hash() ^ sim.log.hash(), err
+}
+
+// addCoordination adds the counts of chaos's watches, leases and locks to out. What chaos excuses
+// because a machine can be too busy is a failure in virtual time.
+func addCoordination(r *coordination.Report, out *outcome.Outcome) {
+	out.Operations += r.Leases.Granted + r.Leases.KeepAlives + r.Locks.Acquired + r.Locks.Accepted + r.Locks.Rejected
+	for _, row := range r.Rows() {
+		if row.Stalled && row.Reason != "" {
+			out.Failures = append(out.Failures, row.Name+": "+row.Reason)
+		}
+		for what, count := range row.Skipped {
+			out.Skipped[what] += count
+		}
+	}
+	if r.Leases.Unwarned > 0 {
+		out.Failures = append(out.Failures, "leases: a lease has expired before Lease.Lost was closed")
+	}
 }
 
 // timedViolation matches chaos's report of a history that is not linearizable.

@@ -45,7 +45,7 @@ func (c *Clients) runBackups(ctx context.Context) {
 			if rand.N(2) == 0 { // it leaves while the node prepares or sends the backup
 				time.AfterFunc(logUniform(time.Millisecond, 3*time.Second), cancel)
 			}
-			_ = take(call, pick(usual, c.anyNode())) // during the faults it may fail
+			c.checkError("a backup", take(call, pick(usual, c.anyNode())))
 			cancel()
 		}
 		for node := 1; node <= len(c.Nodes) && i == 0; node++ {

@@ -43,7 +43,7 @@ func (c *Clients) writeBulk(ctx context.Context, way string) {
 			steps = append(steps, history.Step{Kind: history.Put, Key: fmt.Sprintf("%s%d/%03d", bulkPrefix, batch, i)})
 		}
 		call, cancel := c.call(ctx)
-		_, _ = writer.execute(call, transaction(steps...), 0) // it is all or nothing
+		c.checkError("a batch", errorOf(writer.execute(call, transaction(steps...), 0))) // all or nothing
 		cancel()
 	}
 	pause(ctx, 10*time.Second)
@@ -56,6 +56,7 @@ func (c *Clients) writeBulk(ctx context.Context, way string) {
 	call, cancel := c.call(ctx)
 	defer cancel()
 	r, err := deleter.execute(call, transaction(onPrefix(history.Delete, bulkPrefix)), 0)
+	c.checkError(way, err)
 	if err == nil && r.Transaction.Results[0].Deleted%batchKeys != 0 {
 		c.failf("ranges", "%s deleted %d keys, of batches of %d", way, r.Transaction.Results[0].Deleted, batchKeys)
 	}
@@ -70,7 +71,11 @@ func (c *Clients) listBulk(ctx context.Context, kv kvClient, way string) {
 	call, cancel := c.call(ctx)
 	defer cancel()
 	r, err := kv.execute(call, o, c.anyNode())
-	if err != nil || r.Transaction.Failure != history.NoFailure {
+	if err != nil {
+		c.checkError(way, err)
+		return
+	} else if r.Transaction.Failure == history.Compacted { // while it was read
+		c.checkCompacted("a list on "+way, 1)
 		return
 	}
 	page := r.Transaction.Results[0]

@@ -46,9 +46,6 @@ const (
 type workload struct {
 	name    string
 	percent int // of the seeds that have it
-	// heavy means that it breaks what "coordination" assumes: small values, a complete history,
-	// and nodes that have spare memory and answer in time.
-	heavy bool
 	// steady means that it behaves well, and so runs again in the strict phase.
 	steady bool
 	// run uses the cluster until ctx ends, and then makes its final checks. It is nil if the name
@@ -57,26 +54,26 @@ type workload struct {
 }
 
 var all = []workload{
-	{name: "coordination", percent: 15}, // chaos's watches, leases and locks
+	{name: "coordination", percent: 25}, // chaos's watches, leases and locks
 	{name: "cancels", percent: 60},
-	{name: "medium-values", percent: 25, heavy: true},
-	{name: "large-values", percent: 40, heavy: true},
+	{name: "medium-values", percent: 25},
+	{name: "large-values", percent: 40},
 	{name: "stalls", percent: 50, run: (*Clients).runStalls},
 	{name: "resets", percent: 40, run: (*Clients).runResets},
 	{name: "watches", percent: 85, steady: true, run: (*Clients).runWatches},
 	{name: "leases", percent: 75, steady: true, run: (*Clients).runLeases},
 	{name: "locks", percent: 75, steady: true, run: (*Clients).runLocks},
-	{name: "lock-queue", percent: 15, heavy: true, run: (*Clients).runLockQueue},
-	{name: "responses", percent: 20, heavy: true, steady: true, run: (*Clients).runResponses},
-	{name: "bulk", percent: 20, heavy: true, run: (*Clients).runBulk},
-	{name: "crowd", percent: 15, heavy: true, run: (*Clients).runCrowd},
+	{name: "lock-queue", percent: 15, run: (*Clients).runLockQueue},
+	{name: "responses", percent: 20, steady: true, run: (*Clients).runResponses},
+	{name: "bulk", percent: 20, run: (*Clients).runBulk},
+	{name: "crowd", percent: 15, run: (*Clients).runCrowd},
 	{name: "backups", percent: 30, run: (*Clients).runBackups},
 	{name: "requests", percent: 50, steady: true, run: (*Clients).runRequests},
-	{name: "raw", percent: 35, heavy: true, run: (*Clients).runRaw},
-	{name: "operator", percent: 30, heavy: true, run: (*Clients).runOperator},
-	{name: "quiet", percent: 5, heavy: true},
+	{name: "raw", percent: 35, run: (*Clients).runRaw},
+	{name: "operator", percent: 30, run: (*Clients).runOperator},
+	{name: "quiet", percent: 5},
 	{name: "intruder", percent: 50, run: (*Clients).runIntruder},
-	{name: "logins", percent: 50, heavy: true, run: (*Clients).runLogins},
+	{name: "logins", percent: 50, run: (*Clients).runLogins},
 	{name: "revocation", percent: 50, run: (*Clients).runRevocation},
 	{name: "certificates", percent: 50, run: (*Clients).runCertificates},
 }
@@ -91,12 +88,10 @@ var all = []workload{
 //   - knobs: internal limits are lowered, so small states run the code for large ones.
 //   - silence, partial-fault: Close checks progress under a further fault; see the files of these
 //     names.
-//
-// The workload coordination expects timely answers, so it never meets slow-loops or short-timeouts.
 var conditions = []workload{
 	{name: "slow-steps", percent: 40},
-	{name: "slow-loops", percent: 50, heavy: true},
-	{name: "short-timeouts", percent: 50, heavy: true},
+	{name: "slow-loops", percent: 50},
+	{name: "short-timeouts", percent: 50},
 	{name: "bursts", percent: 50},
 	{name: "knobs", percent: 50},
 	{name: "silence", percent: 50},
@@ -111,7 +106,8 @@ func Draw(r, forConditions *rand.Rand, tls, access bool) (names []string) {
 			r = forConditions
 		}
 		switch {
-		case r.IntN(100) >= w.percent, w.heavy && slices.Contains(names, "coordination"):
+		case r.IntN(100) >= w.percent:
+		case w.name == "quiet" && slices.Contains(names, "coordination"): // that never pauses
 		case !access && slices.Contains([]string{"intruder", "logins", "revocation"}, w.name):
 		case !tls && w.name == "certificates":
 		default:
@@ -166,11 +162,13 @@ type Clients struct {
 	connections []*connection   // of chaos's workload
 	unfinished  map[string]bool // the workloads that still run
 	failures    []string
+	skipped     map[string]int
 }
 
 // New returns the clients for the workloads with the given names.
 func New(cluster Cluster, names []string) *Clients {
-	return &Clients{Cluster: cluster, names: names, changes: newChangeLog(), unfinished: map[string]bool{}}
+	return &Clients{Cluster: cluster, names: names, changes: newChangeLog(), unfinished: map[string]bool{},
+		skipped: map[string]int{}}
 }
 
 // Has reports whether a workload is switched on.
@@ -285,6 +283,15 @@ func (c *Clients) failAt(at time.Time, check, text string) {
 			c.failures = append(c.failures, c.MarkFailure(at, check, fmt.Sprintf("%.600s", text)))
 		}
 	})
+}
+
+// skip counts something that no check can judge.
+func (c *Clients) skip(what string) { c.locked(func() { c.skipped[what]++ }) }
+
+// Skipped returns how often no check could judge something, by kind.
+func (c *Clients) Skipped() (counts map[string]int) {
+	c.locked(func() { counts = maps.Clone(c.skipped) })
+	return counts
 }
 
 // newProcess returns a process on a machine of its own. If stallable is set, the workload "stalls"

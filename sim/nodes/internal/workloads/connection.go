@@ -80,7 +80,7 @@ func onPrefix(kind history.Kind, prefix string) history.Step {
 }
 
 // connection is a client of chaos's workload. It runs in a process of its own, cancels calls, and
-// stores each value in a longer form (see encode), of which the history has only the original.
+// stores each value in a longer form (see Encode), of which the history has only the original.
 type connection struct {
 	c       *Clients
 	way     string
@@ -129,7 +129,7 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 	ctx, cancel := n.c.maybeCancel(ctx, recoveryMax)
 	defer cancel()
 	if o.Kind == history.Put {
-		o.Value.Data = n.c.encode(o.Value.Data)
+		o.Value.Data = n.c.Encode(o.Value.Data)
 	} else if t := o.Transaction; t != nil {
 		encoded := n.c.encodeSteps(history.Nested{Compares: t.Compares, Then: t.Then, Else: t.Else})
 		o.Transaction = &history.Transaction{Kind: t.Kind, Compares: encoded.Compares, Then: encoded.Then,
@@ -152,6 +152,7 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 		// A history has no page that is cut short by its size in bytes.
 		if len(t.Results) == 1 && t.Results[0].More && n.c.Has("large-values") {
 			if limit := int(o.Transaction.Then[0].Limit); limit == 0 || len(t.Results[0].Pairs) < limit {
+				n.c.skip("pages that their size cuts short")
 				return history.Operation{Outcome: history.Unknown}, nil
 			}
 		}
@@ -162,12 +163,9 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 // secret begins each value of chaos's workload, so that it is recognized wherever it appears.
 const secret = "secret/"
 
-// encode returns the form in which a value of chaos's workload is stored. With the workloads
+// Encode returns the form in which a value of chaos's workload is stored. With the workloads
 // "medium-values" and "large-values", some are repeated, up to the size limit.
-func (c *Clients) encode(value string) string {
-	if c.Has("coordination") { // it compares the stored values with the history
-		return value
-	}
+func (c *Clients) Encode(value string) string {
 	hash := xxhash.Sum64String(value)
 	size := 0
 	if c.Has("large-values") && hash%24 == 0 { // a power of two, or a little less
@@ -186,14 +184,14 @@ func (c *Clients) encodeSteps(t history.Nested) *history.Nested {
 	encoded := &history.Nested{}
 	for _, compare := range t.Compares {
 		if compare.Target == history.KeyValue {
-			compare.Value = c.encode(compare.Value)
+			compare.Value = c.Encode(compare.Value)
 		}
 		encoded.Compares = append(encoded.Compares, compare)
 	}
 	branch := func(steps []history.Step) (all []history.Step) {
 		for _, s := range steps {
 			if s.Kind == history.Put {
-				s.Value = c.encode(s.Value)
+				s.Value = c.Encode(s.Value)
 			} else if s.Nested != nil {
 				s.Nested = c.encodeSteps(*s.Nested)
 			}
@@ -205,10 +203,10 @@ func (c *Clients) encodeSteps(t history.Nested) *history.Nested {
 	return encoded
 }
 
-// decode is the inverse of encode. It records a violation if any byte is wrong.
+// decode is the inverse of Encode. It records a violation if any byte is wrong.
 func (n *connection) decode(stored string) string {
 	value, _, _ := strings.Cut(strings.TrimPrefix(stored, secret), "#")
-	if want := n.c.encode(value); stored != want {
+	if want := n.c.Encode(value); stored != want {
 		at := 0
 		for at < min(len(stored), len(want)) && stored[at] == want[at] {
 			at++

@@ -16,7 +16,7 @@ func TestEveryByteOfAStoredValueIsChecked(t *testing.T) {
 	n, largest := &connection{c: c}, ""
 	for i := range 1000 {
 		value := fmt.Sprint("7-", i)
-		stored := c.encode(value)
+		stored := c.Encode(value)
 		require.Equal(t, value, n.decode(stored))
 		if len(stored) > len(largest) {
 			largest = stored

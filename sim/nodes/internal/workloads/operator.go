@@ -2,6 +2,7 @@ package workloads
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
 	"time"
 
@@ -20,23 +21,24 @@ func (c *Clients) runOperator(ctx context.Context) {
 	for pause(ctx, 2*time.Second) {
 		call, cancel := c.call(ctx)
 		recent := max(c.changes.revision(), 20) - rand.N[uint64](20)
+		var err error
 		switch node := c.anyNode(); rand.N(6) {
 		case 0, 1:
-			_, _ = g.TransferLeader(call, uint64(node))
+			_, err = g.TransferLeader(call, uint64(node))
 		case 2:
-			if members, err := e.client(node).MemberList(call); err == nil {
-				_, _ = e.client(node).MoveLeader(call, pick(members.Members...).ID)
+			var members *clientv3.MemberListResponse
+			if members, err = e.client(node).MemberList(call); err == nil {
+				_, err = e.client(node).MoveLeader(call, pick(members.Members...).ID)
 			}
 		case 3:
-			_, _ = g.Compact(call, recent)
+			_, err = g.Compact(call, recent)
 		case 4:
-			_, _ = e.client(0).Compact(call, toEtcd(int64(recent)), clientv3.WithCompactPhysical())
+			_, err = e.client(0).Compact(call, toEtcd(int64(recent)), clientv3.WithCompactPhysical())
 		case 5:
-			_, _ = g.SetLimits(call, &kvpb.Limits{HistoryBytes: proto.Uint64(pick[uint64](64<<10, 8<<20))})
-			_, _ = g.Members(call, g.at(node))
-			for range g.LeaseStates(call) {
-			}
+			limits := &kvpb.Limits{HistoryBytes: proto.Uint64(pick[uint64](64<<10, 8<<20))}
+			err = errors.Join(errorOf(g.SetLimits(call, limits)), errorOf(g.Members(call, g.at(node))))
 		}
+		c.checkError("the operator", err)
 		cancel()
 	}
 }

@@ -90,11 +90,15 @@ func (c *Clients) checkError(what string, err error) {
 	c.checkNoSecret("an error on "+what, text)
 	redirects := c.Config.Server.Writes != "forward" || !c.Config.Server.FollowerReads
 	switch text = text[:min(len(text), 500)]; {
-	case corruption.MatchString(text), errors.As(err, new(wrongAnswer)):
+	case corruption.MatchString(text):
 		c.failf("protocol", "%s: %s", what, text)
-	case !c.strict.Load():
+	case errors.As(err, new(wrongAnswer)):
+		c.failf("responses", "%s: %s", what, text)
 	case redirects && redirect.MatchString(text):
+	case !c.strict.Load():
+		c.skip("errors outside the strict phase")
 	case c.SmallLimits && limitReached.MatchString(text):
+		c.skip("errors at small limits")
 	default:
 		c.failf("needless-error", "%s, in a healthy cluster: %s", what, text)
 	}

@@ -4,15 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"math/rand/v2"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/lockstepdb/lockstep/cluster/client/recipes"
-	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
 // runWatches follows chaos's keys, and those of the other workloads, on several APIs. Watchers read
@@ -178,46 +173,4 @@ func (w *watcher) awaitCatchUp(stream context.Context) {
 			return
 		}
 	}
-}
-
-// twins are two keys that always change together, and that have watchers of their own.
-var twins = []string{tenantPrefix + "twin-a", tenantPrefix + "twin-b"}
-
-// writeTwins writes often, or so rarely that the watchers get reports of progress. After the faults
-// a copy that recipes.Follow keeps must show each write.
-func (c *Clients) writeTwins(ctx context.Context) {
-	p := c.programs[0]
-	following, stop := context.WithCancel(context.Background())
-	defer stop()
-	local, err := recipes.Follow(following, p.native.Client, []byte(tenantPrefix+"twin-"))
-	if err != nil {
-		c.failf("needless-error", "Follow has not waited for the cluster: %v", err)
-		return
-	}
-	c.repeat(ctx, "liveness", "a copy of two keys", pick(time.Second, 12*time.Second), func() error {
-		o, kind, repeats := transaction(), pick(history.Put, history.Put, history.Put, history.Delete), pick(1, 200)
-		for _, key := range twins {
-			step := history.Step{Kind: kind, Key: key}
-			if kind == history.Put {
-				step.Value = strings.Repeat(fmt.Sprint(key, rand.Uint32()), repeats)
-			}
-			o.Transaction.Then = append(o.Transaction.Then, step)
-		}
-		return c.try(func(ctx context.Context) error {
-			r, err := p.http.Transact(ctx, o, 0)
-			c.changes.recordWrite(wayHTTP, &o, &r)
-			if err != nil || !c.calm.Load() || kind == history.Delete {
-				return err
-			}
-			if err := local.Wait(ctx, r.Revision); err != nil {
-				return err
-			}
-			// A write of unknown outcome may have followed.
-			if got := local.Get([]byte(twins[1])); got.Found && got.ModRevision <= r.Revision &&
-				string(got.Value) != o.Transaction.Then[1].Value {
-				return wrongAnswer{fmt.Errorf("the copy has revision %d instead of %d", got.ModRevision, r.Revision)}
-			}
-			return nil
-		})
-	})
 }
