@@ -72,6 +72,11 @@ func (s *setup) drawKnobs(r *rand.Rand) {
 	}
 }
 
+// hasSmallLimits reports whether a healthy cluster may refuse well-behaved clients.
+func (s *setup) hasSmallLimits() bool {
+	return s.tight || s.knobs.ForwardCalls != 0 || s.knobs.ForwardBytes != 0 || s.knobs.AcceptedCalls != 0
+}
+
 // knobsOfProcess returns the caller's knobs. Every fourth process has only the shared ones, since
 // the others must not affect results.
 func (s *setup) knobsOfProcess() *knobs.Set {

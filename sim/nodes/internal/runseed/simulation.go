@@ -55,7 +55,7 @@ func newSimulation(s *setup) (*simulation, error) {
 	}
 	sim.clients = workloads.New(workloads.Cluster{
 		Network: sim.Network, Nodes: places, Config: s.config, Security: security, Logf: log.printf,
-		Seed: s.seed, Status: sim.status, MarkFailure: log.markFailure, SmallLimits: s.tight,
+		Seed: s.seed, Status: sim.status, MarkFailure: log.markFailure, SmallLimits: s.hasSmallLimits(),
 		Revisions: sim.revisions,
 	}, s.workloads)
 	log.printf("%v; workloads %v", s, s.workloads)

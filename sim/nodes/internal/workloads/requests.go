@@ -64,6 +64,9 @@ func (c *Clients) runRequests(ctx context.Context) {
 		defer h.Close()
 		defer plain.Close()
 		plain.all[0].TLS = nil
+		if c.strict.Load() { // else a refusal of "Expect: 100-continue" breaks the write of the body
+			h.transport.ExpectContinueTimeout = callTimeout
+		}
 		for pause(ctx, 300*time.Millisecond) {
 			r, node := pick(requests()...), c.Nodes[c.anyNode()-1]
 			via, address := h, map[string]string{"http": node.Public.HTTP, "etcd": node.Public.Etcd}[r.port]
