@@ -12,6 +12,7 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
 )
 
 // This file passes each call of etcd's API to package etcdmodel, which checks its result, and holds
@@ -26,6 +27,7 @@ func (k *etcdCall) fail(format string, args ...any) {
 func (k *etcdCall) beginChecks(s *etcdServer) {
 	checks := &s.p.w.checks
 	k.History, k.Acknowledged, k.barrierFailures = k.client.history, s.acknowledged, s.barrierFailures
+	k.machine = s.Machine()
 	k.Begin()
 	var commands []kv.Command
 	decoded := len(checks.committed)
@@ -54,8 +56,9 @@ func (k *etcdCall) checkReturn(err error, check func(*etcdCall, error) string) (
 	// A handler finds out by itself that its node stops or installs a snapshot, and that a
 	// transaction exceeds a limit that the plan has lowered.
 	code, limits := status.Code(err), &k.server.knobs
-	k.Disturbed = k.Disturbed || code == codes.Unavailable || code == codes.ResourceExhausted &&
-		limits.EtcdTxnKeys+limits.EtcdComparedKeys > 0 && strings.Contains(err.Error(), "the transaction")
+	exceedsLimit := code == codes.ResourceExhausted && limits.EtcdTxnKeys+limits.EtcdComparedKeys > 0 &&
+		strings.Contains(err.Error(), "the transaction")
+	k.Disturbed = k.Disturbed || exceedsLimit || (code == codes.Unavailable && k.isInterrupted())
 	if etcdmodel.IsUnknown(err) {
 		k.client.w.probe(probeEtcdUnknown)
 	}
@@ -70,6 +73,33 @@ func (k *etcdCall) checkReturn(err error, check func(*etcdCall, error) string) (
 		}
 	}
 	return check(k, err)
+}
+
+// isInterrupted reports whether the node is stopping, or has begun to install a snapshot during the
+// call.
+func (k *etcdCall) isInterrupted() bool {
+	return k.server.p.shutdown != nil || k.machine.Released() || k.machine != k.server.Machine()
+}
+
+var probeEtcdCutUnchecked = newRareProbe("etcd: cut not fully checked",
+	"a response in parts other than a range was cut after a compaction, which need not have affected it")
+
+// checkCut verifies that a snapshot or a compaction explains why a part of a response fails to
+// load. sent is the encoding of the earlier parts.
+func (k *etcdCall) checkCut(shell proto.Message, sent []byte, err error) {
+	q, isRange := k.request.(*pb.RangeRequest)
+	switch {
+	case k.isInterrupted():
+	case isRange:
+		var partial pb.RangeResponse
+		if proto.Unmarshal(sent, &partial) != nil || !k.MayCut(q, etcdmodel.RevisionOf(shell), partial.Kvs) {
+			k.fail("the response to %s is cut after %d keys: %v", etcdmodel.Describe(q), len(partial.Kvs), err)
+		}
+	case k.Compacted() == 0:
+		k.fail("its response is cut, although nothing is compacted: %v", err)
+	default:
+		k.client.w.probe(probeEtcdCutUnchecked)
+	}
 }
 
 // checkExcused verifies that a fault explains the error of a call that cannot fail otherwise.

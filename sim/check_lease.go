@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -50,6 +51,14 @@ func (w *World) checkNoEarlyExpiry() {
 	}
 }
 
+// checkLeaseCommandsRequested verifies that a leader renews or revokes no lease by itself: a lease
+// "keeps its remaining time when the leader changes". The model would apply such a command too.
+func (w *World) checkLeaseCommandsRequested(index uint64, b *kv.Batch) {
+	if b.ID.Node == 0 && slices.ContainsFunc(b.Commands, func(c kv.Command) bool { return c.Lease != 0 }) {
+		w.fail("lease", "entry %d changes a lease without a request", index)
+	}
+}
+
 // checkLeasesExpire reports whether all leases have expired, and fails the run if one is overdue.
 // It is called when the cluster has nothing else to do: leases must expire even if nothing is
 // written.
@@ -84,6 +93,10 @@ func (c *protocolChecker) checkLogTime(p *process, term, millis uint64, commands
 	}
 	b := &c.nodes[p.number-1]
 	b.logTime += int64(millis) * 1_000_000
+	b.lateness.counted = min(b.lateness.counted+int64(millis)*1_000_000, b.now)
+	if millis == kv.ElapsedMillisMax { // the leader was held up, and drops the rest of that time
+		b.lateness.counted = b.now
+	}
 	for i := range commands {
 		at := slices.IndexFunc(b.keepAlives, func(k waitingKeepAlive) bool { return k.lease == commands[i].Lease })
 		if commands[i].Kind == kv.KeepAlive && at >= 0 {
@@ -99,6 +112,54 @@ func (c *protocolChecker) checkLogTime(p *process, term, millis uint64, commands
 		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed "+
 			"since its election or between keep-alives",
 			p.number, float64(ahead)/1e9)
+	}
+}
+
+// leaseLateness tracks how far the replicated clock lags behind a leader's. Times are readings of
+// the leader's clock.
+type leaseLateness struct {
+	active bool // the node leads, has applied an entry of its term, and has leases
+	// since is when the node began to serve as the leader. The time up to counted is in committed
+	// entries, or need not be.
+	since, counted int64
+	onTimeTick     int64 // the last tick at which the leader was on time, or busy
+}
+
+// checkLeaseLateness verifies that the time of leases runs while a leader serves: they expire after
+// their TTL, "plus any time without a working leader". The replicated clock may lag by a second,
+// and under a new leader by as long as it has served, so that frequent elections don't stop it.
+// A write that is done shows how long the leader has been working, and so do its idle ticks.
+func (c *protocolChecker) checkLeaseLateness(p *process, e *replica.Effects) {
+	b, m := &c.nodes[p.number-1], p.node.Machine()
+	l := &b.lateness
+	serves := p.role.State == cluster.Leader && e.Node.Role == nil &&
+		c.w.checks.committed[m.Applied()].id.term == p.role.Term
+	if !serves {
+		l.since = b.now
+	}
+	wasActive := l.active
+	l.active = serves && m.LeaseCount() > 0
+	if !wasActive || !l.active {
+		l.counted, l.onTimeTick = b.now, b.ticks
+		return
+	}
+	due, worked := l.counted+min(max(l.counted-l.since, 100_000_000), 1_000_000_000), int64(0)
+	for i := range e.Responses {
+		if r := &e.Responses[i]; r.Kind == replica.Write && r.Reply.Outcome == cluster.Done {
+			worked = max(worked, r.Began)
+		}
+	}
+	// A leader proposes nothing during a transfer, and Queues omits those that slowness has caused.
+	q := p.node.Queues()
+	if b.now <= due || q.Proposals+q.Appends+q.Transfers > 0 || c.w.checks.view(p).last() > m.Applied() ||
+		p.node.Status().HandOvers > 0 {
+		l.onTimeTick = b.ticks
+	} else if b.ticks-l.onTimeTick > 2 {
+		worked = b.now
+	}
+	if worked > due {
+		c.w.fail("lease", "n%d serves as the leader, and has not added %.3f s to the log's time, by which leases expire",
+			p.number, float64(worked-l.counted)/1e9)
 	}
 }
 

@@ -50,6 +50,7 @@ type nodeState struct {
 	// leases. Both are in nanoseconds.
 	now, logTime int64
 	keepAlives   []waitingKeepAlive // in the order of their arrival
+	lateness     leaseLateness
 	rounds       readRounds
 	resignation  resignationState
 }

@@ -326,6 +326,7 @@ func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, chan
 		c.bounds.recordBatch(index, &b, e.entry)
 		c.w.protocol.checkLogTime(p, e.id.term, b.ElapsedMillis, b.Commands...)
 		c.checkLeaderCompaction(index, &b)
+		c.w.checkLeaseCommandsRequested(index, &b)
 	}
 	c.w.replacements.checkCommit(e.entry, &b)
 	before, changes := c.model.Evicted, len(c.model.Changes)

@@ -20,6 +20,8 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 		case b.Revision < s.committedAtRequest:
 			return fmt.Sprintf("it begins after revision %d, and %d was committed before",
 				b.Revision, s.committedAtRequest)
+		case b.Revision > newest:
+			return fmt.Sprintf("it begins after revision %d, and the newest is %d", b.Revision, newest)
 		}
 		c.next = b.Revision + 1
 	}
@@ -115,7 +117,11 @@ func (c *watcher) isBehind() bool {
 	if c.next == 0 || c.stream == nil {
 		return true
 	}
-	newest := c.w.checks.model.Summary().Revision
+	return c.lacksChange(c.w.checks.model.Summary().Revision)
+}
+
+// lacksChange reports whether the watcher has not received a change up to revision newest.
+func (c *watcher) lacksChange(newest uint64) bool {
 	if c.caughtUpTo >= newest {
 		return false
 	}

@@ -202,6 +202,8 @@ func (c *controller) useLease() {
 		k.requests = append(k.requests,
 			&pb.LeaseKeepAliveRequest{ID: etcdLeaseBase + c.random.Between(1, etcdrequest.Leases)})
 	}
+	// Every second stream stays open until all its responses have come, as those of clientv3 do.
+	k.sendsMore = c.calls%2 == 0
 	unanswered := slices.Clone(k.requests)
 	c.sendAndContinue(k, slices.Clone(k.requests), func(r any) {
 		k.updateChecks()
@@ -209,6 +211,7 @@ func (c *controller) useLease() {
 			k.fail("%s; the request is %s", wrong, etcdmodel.Describe(unanswered[0]))
 		}
 		unanswered = unanswered[1:]
+		k.sendsMore = k.sendsMore && len(unanswered) > 0
 	}, func(_ *etcdCall, err error) string {
 		if err == nil && len(unanswered) > 0 {
 			return "the stream ends before all keep-alives have a response"

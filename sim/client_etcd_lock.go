@@ -77,6 +77,12 @@ func (c *controller) callLock(
 	k := &etcdCall{method: method, requests: []any{q}}
 	if method == "Lock" || method == "Campaign" {
 		c.waiting = k
+		k.owed = func(revision int64) string {
+			if own := k.QueueKey(); own == nil || k.Holder(q.Name, revision).GetCreateRevision() == own.CreateRevision {
+				return "it waits, although no key is before its own"
+			}
+			return ""
+		}
 	}
 	c.sendAndContinue(k, q, func(r any) { response = r.(*etcdmodel.LockMessage) },
 		func(k *etcdCall, err error) string { return check(k, response, err) })
@@ -132,6 +138,12 @@ func (k *etcdCall) checkAwaitedKey(r *watch.Request) {
 func (c *controller) observe(q *etcdmodel.LockMessage) {
 	var last *mvccpb.KeyValue
 	k := &etcdCall{method: "Observe", requests: []any{q}}
+	k.owed = func(revision int64) string {
+		if leader := k.Holder(q.Name, revision); leader != nil && leader.ModRevision != last.GetModRevision() {
+			return "it has not sent the leader " + etcdmodel.Describe(leader)
+		}
+		return ""
+	}
 	c.sendAndContinue(k, q, func(response any) {
 		r := response.(*etcdmodel.LockMessage)
 		if wrong := k.CheckObserved(q, r, last); wrong != "" {

@@ -76,7 +76,9 @@ func (k *etcdCall) pauseBetweenParts() {
 		return
 	}
 	resumed := false
+	k.pending++
 	k.betweenParts(func() {
+		k.pending--
 		resumed = true
 		k.wake(0)
 	})

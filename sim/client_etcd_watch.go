@@ -35,6 +35,8 @@ type etcdWatch struct {
 	id          int64
 	isOpen      bool
 	requestedAt int64 // the newest revision when the request was sent
+	// progressDue is the value of watchServer.reminders at which a response is due.
+	progressDue int64
 }
 
 // etcdWatchStream is the client's side of a stream.
@@ -43,8 +45,13 @@ type etcdWatchStream struct {
 	requiresLeader bool
 	staysOnNode    bool              // it has neither require-leader nor the version of clientv3
 	creating       []*etcdWatch      // whose requests have no response yet, in order
-	used, canceled []int64           // the IDs that watches had, and those that were canceled
 	fragments      *pb.WatchResponse // the first fragments of a response, merged, or nil
+
+	// These fields concern the request that the handler has received last.
+	receivedAt  int64 // the node's revision
+	isDuplicate bool  // it asks for the ID of an open watch
+	gotCreated  bool  // the response to a request for a watch has come
+	gotProgress int64 // the revision in the response to a progress request, or 0
 }
 
 // etcdWatchesMax bounds the watches of a client.
@@ -75,7 +82,6 @@ func (c *etcdWatcher) next() {
 		s.wake(0)
 	case n >= 10 && n < 13:
 		id := c.watches[c.random.Below(len(c.watches))].id
-		s.canceled = append(s.canceled, id)
 		c.request(&pb.WatchRequest{
 			RequestUnion: &pb.WatchRequest_CancelRequest{CancelRequest: &pb.WatchCancelRequest{WatchId: id}},
 		})
@@ -140,11 +146,31 @@ func (c *etcdWatcher) connect() {
 		}
 	}
 	s.onReturn = func(err error) { c.handleEnd(s, err) }
+	s.onRequest = func(finished any) { c.trackRequest(s, finished) }
+	s.owed = func(revision int64) string { return c.owed(s, revision) }
 	c.stream = s
 	c.send(ctx, c.anyProcess(), s.etcdCall)
 	for _, w := range c.watches {
 		c.create(w)
 	}
+}
+
+// trackRequest is called when the handler has finished a request, or has received the next one. A
+// fault that has disturbed an earlier request does not excuse a later one.
+func (c *etcdWatcher) trackRequest(s *etcdWatchStream, finished any) {
+	if finished != nil {
+		c.checkAnswered(s, finished.(*pb.WatchRequest))
+	}
+	q, _ := s.request.(*pb.WatchRequest)
+	id := q.GetCreateRequest().GetWatchId()
+	s.isDuplicate = id != 0 && c.hasOpen(func(w *etcdWatch) bool { return w.id == id })
+	s.receivedAt, s.gotCreated, s.gotProgress = s.server.revision(), false, 0
+	s.Disturbed, s.denied, s.writeFailed = false, false, false
+}
+
+// hasOpen reports whether an open watch matches.
+func (c *etcdWatcher) hasOpen(match func(*etcdWatch) bool) bool {
+	return slices.ContainsFunc(c.watches, func(w *etcdWatch) bool { return w.isOpen && match(w) })
 }
 
 // leaveRemovedNode ends a stream that would stay on a removed node, as its operator would by
@@ -164,12 +190,13 @@ func (c *etcdWatcher) emitResponse(r *pb.WatchResponse) {
 	})
 }
 
-// handleEnd verifies that a stream ends with an error after which clientv3 resumes its watches,
-// unless the client has asked for another, and opens the next stream after a backoff.
+// handleEnd verifies that a stream ends only after a fault, and with an error after which clientv3
+// resumes its watches unless the client has asked for another. It opens the next stream after a
+// backoff.
 func (c *etcdWatcher) handleEnd(s *etcdWatchStream, err error) {
 	s.emitReturn(nil, err)
-	if s.ctx.Err() == nil && err != errConnectionLost && err != rpctypes.ErrGRPCStopped &&
-		(err != rpctypes.ErrGRPCNoLeader || !s.requiresLeader) {
+	resumes := err == rpctypes.ErrGRPCStopped || (err == rpctypes.ErrGRPCNoLeader && s.requiresLeader)
+	if s.ctx.Err() == nil && err != errConnectionLost && (!resumes || (!s.Disturbed && !s.isInterrupted())) {
 		s.fail("the stream ends with the error %v", err)
 	}
 	c.stream = nil
@@ -201,6 +228,11 @@ func (c *etcdWatcher) receive(s *etcdWatchStream, r *pb.WatchResponse) (wrong st
 	}
 	events = append(events, r.Events...)
 	found := r.WatchId == -1
+	if found {
+		s.gotProgress = r.Header.Revision
+	}
+	q, _ := s.request.(*pb.WatchRequest)
+	clientCancels := q.GetCancelRequest() != nil && q.GetCancelRequest().WatchId == r.WatchId
 	for _, w := range slices.Clone(c.watches) {
 		if !w.isOpen || r.WatchId != -1 && r.WatchId != w.id {
 			continue
@@ -213,11 +245,11 @@ func (c *etcdWatcher) receive(s *etcdWatchStream, r *pb.WatchResponse) (wrong st
 		case r.CompactRevision != 0:
 			c.w.probe(probeWatchCompacted)
 			wrong = w.CheckCompacted(r.CompactRevision)
-		case r.Canceled && !slices.Contains(s.canceled, w.id) && (r.CancelReason == "" || !s.Disturbed):
+		case r.Canceled && !clientCancels && (r.CancelReason == "" || !s.denied):
 			wrong = fmt.Sprintf("the watch is canceled without a cause: %q", r.CancelReason)
 		case !r.Canceled:
 			wrong = w.Check(r.Header.Revision, events)
-			w.resume.StartRevision = w.Next
+			w.resume.StartRevision, w.progressDue = w.Next, never
 		}
 		if wrong != "" {
 			return fmt.Sprintf("%s; the request is %s", wrong, etcdmodel.Describe(w.Request))
@@ -234,22 +266,23 @@ func (c *etcdWatcher) receive(s *etcdWatchStream, r *pb.WatchResponse) (wrong st
 // receiveCreated verifies the response to the oldest request for a watch.
 func (c *etcdWatcher) receiveCreated(s *etcdWatchStream, r *pb.WatchResponse) (wrong string) {
 	w := s.creating[0]
-	s.creating = s.creating[1:]
+	s.creating, s.gotCreated = s.creating[1:], true
 	q, header := w.Request, r.Header.Revision
 	mayLag := s.staysOnNode && s.Disturbed // the read barrier may have failed
 	invalid := q.StartRevision < 0 ||
 		len(q.RangeEnd) > 0 && string(q.RangeEnd) != "\x00" && bytes.Compare(q.Key, q.RangeEnd) >= 0
 	switch {
-	case r.Canceled && (invalid || s.Disturbed || q.WatchId != 0 && slices.Contains(s.used, q.WatchId)):
+	case r.Canceled && (invalid || s.isDuplicate || s.denied || (s.writeFailed && s.Disturbed)):
+		// A refusal is permanent, so a missing leader is no cause. The write upgrades the cluster.
 		c.forget(w)
 		return ""
 	case r.Canceled, invalid, q.WatchId != 0 && r.WatchId != q.WatchId,
-		slices.ContainsFunc(c.watches, func(o *etcdWatch) bool { return o.isOpen && o.id == r.WatchId }),
+		c.hasOpen(func(o *etcdWatch) bool { return o.id == r.WatchId }),
 		header > c.history.Revision(), header < w.requestedAt && q.StartRevision == 0 && !mayLag:
 		return fmt.Sprintf("the request %s, sent at revision %d, gets the response %s",
 			etcdmodel.Describe(q), w.requestedAt, etcdmodel.Describe(r))
 	}
-	w.id, w.isOpen, w.Next, s.used = r.WatchId, true, q.StartRevision, append(s.used, r.WatchId)
+	w.id, w.isOpen, w.Next, w.progressDue = r.WatchId, true, q.StartRevision, never
 	if q.StartRevision == 0 {
 		// clientv3 resumes at the header's revision, not at the next one. If the stream breaks
 		// here, the client therefore receives that revision's events.
@@ -265,6 +298,8 @@ func (c *etcdWatcher) forget(w *etcdWatch) {
 func (c *etcdWatcher) pendingWork() string {
 	if s := c.stream; s != nil && s.staysOnNode && s.server != nil && s.server.p.permanentFault != "" {
 		return "" // its node never catches up
+	} else if s != nil && (s.request != nil || len(s.requests) > 0) {
+		return c.name + " waits for the response to a request"
 	}
 	for _, w := range c.watches {
 		if !w.isOpen {

@@ -43,7 +43,7 @@ type watcher struct {
 	// first batch.
 	next   uint64
 	passed int
-	// caughtUpTo caches a result of isBehind: no matching change is missing up to this revision.
+	// caughtUpTo caches a result of lacksChange: no matching change is missing up to this revision.
 	caughtUpTo uint64
 }
 
@@ -71,6 +71,9 @@ type watchStream struct {
 	belowFloor bool        // the watch starts below the compaction floor and has had no batch yet
 	served     bool        // the node had the watch's first changes, or has sent a batch
 	stalled    bool        // the client was so slow that the node need not keep its changes
+	ready      bool        // the hub knows that the stream can take a batch
+	// progressDue is the value of watchServer.reminders at which a ready stream must get a batch.
+	progressDue int64
 }
 
 // streamReceiver is the client's end of a watch stream that is not a watcher's.

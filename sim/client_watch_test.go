@@ -54,6 +54,8 @@ func TestWatchersCheckWhatTheyGet(t *testing.T) {
 		{3, []watch.Batch{{Revision: 1}}, "everything up to revision 2 was there, and now it is 1"},
 		{3, []watch.Batch{{Revision: 3, Changes: []*kv.Change{gone}}, {Revision: 5}},
 			"everything up to revision 5 is there, and the newest is 3"},
+		{0, []watch.Batch{{Revision: 3}}, ""},
+		{0, []watch.Batch{{Revision: 4}}, "it begins after revision 4, and the newest is 3"},
 		{0, []watch.Batch{{Revision: 1}}, "it begins after revision 1, and 2 was committed before"},
 	} {
 		client := &watcher{
@@ -68,5 +70,33 @@ func TestWatchersCheckWhatTheyGet(t *testing.T) {
 			}
 		}
 		require.Equal(t, c.wrong, wrong)
+	}
+}
+
+func TestWatchersCompareEveryFieldOfAChange(t *testing.T) {
+	before := kv.Item{Value: []byte("1"), CreateRevision: 1, ModRevision: 1, Version: 1, Lease: 7}
+	after := kv.Item{Value: []byte("2"), CreateRevision: 1, ModRevision: 2, Version: 2, Lease: 8}
+	want := model.Change{Key: "a", Value: "2", Item: after, Existed: true, Previous: before}
+	for _, ofPrevious := range []bool{false, true} {
+		for i, spoil := range []func(*kv.KeyValue){
+			func(k *kv.KeyValue) { k.Key = nil },
+			func(k *kv.KeyValue) { k.Value = nil },
+			func(k *kv.KeyValue) { k.CreateRevision++ },
+			func(k *kv.KeyValue) { k.ModRevision++ },
+			func(k *kv.KeyValue) { k.Version++ },
+			func(k *kv.KeyValue) { k.Lease = 0 },
+		} {
+			got := &kv.Change{
+				KeyValue: kv.KeyValue{Key: []byte("a"), Item: after},
+				Previous: &kv.KeyValue{Key: []byte("a"), Item: before},
+			}
+			require.Empty(t, want.Diff(2, got, true))
+			if ofPrevious {
+				spoil(got.Previous)
+			} else {
+				spoil(&got.KeyValue)
+			}
+			require.NotEmpty(t, want.Diff(2, got, true), "field %d", i)
+		}
 	}
 }

@@ -81,6 +81,9 @@ func (s *etcdServer) serve(k *etcdCall) {
 	k.wake(0)
 }
 
+// blockedCheckEvery is how many repetitions of onEtcdServerCheck call checkBlocked once.
+const blockedCheckEvery = 5
+
 // onEtcdServerCheck repeats while a server has calls. It ends them if the process has exited or
 // their connections are cut, and notifies them of a graceful stop. ev.a counts the repetitions.
 func onEtcdServerCheck(w *World, ev *event) {
@@ -104,6 +107,8 @@ func onEtcdServerCheck(w *World, ev *event) {
 			k.abandon()
 		} else if drains {
 			k.wake(0)
+		} else if ev.a%blockedCheckEvery == 0 {
+			k.checkBlocked()
 		}
 	}
 	if len(s.calls) > 0 {

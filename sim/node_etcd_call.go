@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/internal/lib/parts"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
@@ -20,16 +21,24 @@ type etcdCall struct {
 	grpc.ServerStream // nil: the handlers use only the methods in this file
 	etcdmodel.Call    // what the checks know about the call
 
-	client *etcdClient
-	number uint64 // in the trace
-	method string
-	server *etcdServer // nil until the call has arrived
-	ctx    context.Context
-	cancel context.CancelFunc
-	tasks  []*etcdTask
-	held   int // the watchers and reservations for events that its tasks must release
+	client  *etcdClient
+	number  uint64 // in the trace
+	method  string
+	server  *etcdServer // nil until the call has arrived
+	ctx     context.Context
+	cancel  context.CancelFunc
+	tasks   []*etcdTask
+	held    int // the watchers and reservations for events that its tasks must release
+	pending int // the wake-ups, replies and timers that its tasks wait for
+	// owed, if set, lets the call wait for other clients. It describes a response that is missing
+	// when the node is idle at a revision, or returns "".
+	owed func(revision int64) string
 
 	requests []any // that the handler has not received yet
+	// request is the last one that the handler has received, until it asks for another. onRequest,
+	// if set, is called after each change of that field.
+	request   any
+	onRequest func(finished any)
 	// sendsMore is set while the client may append to requests.
 	sendsMore bool
 	// onResponse gets each response as a client would decode it. onReturn gets the call's error,
@@ -45,6 +54,7 @@ type etcdCall struct {
 	declared        []keyAccess // the ranges that the access list would check
 	namesKeys       bool        // the request is of a type that declares keys
 	barrierFailures int         // of the server, when the call arrived
+	machine         *kv.Machine // of the node, when the call arrived
 	denied          bool        // the node has denied the handler access
 	writeFailed     bool        // a proposal was refused, or has an unknown outcome
 }
@@ -89,6 +99,7 @@ func (k *etcdCall) Context() context.Context { return k.ctx }
 
 // RecvMsg waits for the client's next request.
 func (k *etcdCall) RecvMsg(to any) error {
+	k.setRequest(nil)
 	k.server.Await(func() bool { return len(k.requests) > 0 || !k.sendsMore || k.ctx.Err() != nil })
 	switch {
 	case k.ctx.Err() != nil:
@@ -101,9 +112,18 @@ func (k *etcdCall) RecvMsg(to any) error {
 	} else {
 		convertAsJSON(k.requests[0], to)
 	}
+	k.setRequest(k.requests[0])
 	k.requests = k.requests[1:]
 	k.recordDeclaredKeys(to)
 	return nil
+}
+
+func (k *etcdCall) setRequest(q any) {
+	finished := k.request
+	k.request = q
+	if k.onRequest != nil {
+		k.onRequest(finished)
+	}
 }
 
 // SendMsg passes a response to the client.
@@ -151,6 +171,7 @@ func (k *etcdCall) decodeParts(r *parts.Response) (proto.Message, error) {
 	for _, part := range all {
 		loaded, err := part.Load()
 		if err != nil {
+			k.checkCut(r.Shell, encoded, err)
 			return nil, err
 		}
 		switch m := loaded.(type) {

@@ -61,6 +61,7 @@ type etcdRequest struct {
 // handleResponse resumes the handler after a short delay, in which the node may apply more entries.
 func (r *etcdRequest) handleResponse(p *process, q *replica.Response) {
 	r.reply = new(q.Reply)
+	r.pending--
 	r.wake(p.random.Between(0, 1_000_000))
 }
 
@@ -85,6 +86,7 @@ func (s *etcdServer) submit(ctx context.Context, r *request) (cluster.Reply, err
 	q := r.toReplica()
 	q.Deadline = p.clock.now(p.w.now) + int64(p.w.plan.Clients.Attempt)
 	q.WaitForLeader = slices.Contains(waitsForLeader, k.method)
+	k.pending++
 	p.admit(r, q)
 	s.Await(func() bool { return sent.reply != nil || ctx.Err() != nil })
 	s.maybeStall()

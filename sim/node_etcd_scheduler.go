@@ -55,17 +55,21 @@ func (k *etcdCall) startTask(f func()) {
 }
 
 // wake lets the call's tasks continue after a delay.
-func (k *etcdCall) wake(delay int64) { k.client.w.after(delay, onEtcdWake, 0, 0, k) }
+func (k *etcdCall) wake(delay int64) {
+	k.pending++
+	k.client.w.after(delay, onEtcdWake, 0, 0, k)
+}
 
 // onEtcdWake runs the tasks of a call, in the order of their creation, until all are blocked.
 func onEtcdWake(w *World, ev *event) {
 	k := ev.arg.(*etcdCall)
 	s := k.server
+	k.pending--
 	switch {
 	case s == nil || len(k.tasks) == 0 || !s.isRunning():
 		return
 	case s.p.paused > 0:
-		w.reschedule(ev, pausePollNanos)
+		k.wake(pausePollNanos)
 		return
 	}
 	w.running = s.p
@@ -103,6 +107,11 @@ func (s *etcdServer) WithTimeout(ctx context.Context, d time.Duration) (context.
 		k.fail("it pauses for %v, although none of its steps has failed", d)
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	s.p.after(s.p.clock.worldDuration(int64(d)), func(*World, *event) { cancel(); k.wake(0) }, nil)
+	k.pending++
+	s.p.after(s.p.clock.worldDuration(int64(d)), func(*World, *event) {
+		k.pending--
+		cancel()
+		k.wake(0)
+	}, nil)
 	return ctx, cancel
 }

@@ -124,6 +124,7 @@ func (p *process) step(events []cluster.Event) bool {
 	w.efficiency.checkStep(p, events, &effects.Node)
 	w.replacements.checkStep(p, events, &effects.Node)
 	w.protocol.checkStep(p, events, &effects.Node)
+	w.protocol.checkLeaseLateness(p, effects)
 	p.checkReadRounds(events, &effects.Node)
 	w.observer.observeStep(p, events, &effects.Node)
 	effects.CarryOut(p)

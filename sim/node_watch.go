@@ -18,6 +18,8 @@ type watchServer struct {
 	count   uint64
 	random  *plan.Stream
 	serving bool // a step of the hub is scheduled
+	// reminders counts the calls of Hub.Remind.
+	reminders int64
 	// unready decides when the streams are closed because the node has not been ready for too long.
 	unready watch.UnreadyTimeout
 }
@@ -210,7 +212,7 @@ func (s *watchStream) send(b *watch.Batch) {
 	} else if s.belowFloor {
 		s.node.w.probe(probeWatchBelowFloor)
 	}
-	s.served, s.belowFloor = true, false
+	s.served, s.belowFloor, s.ready = true, false, false
 	if s.transmit(b); !s.broken {
 		s.scheduleReady()
 	}
@@ -255,7 +257,12 @@ func onStreamReady(w *World, ev *event) {
 		return
 	}
 	p.watchServer.hub.Ready(s.number)
+	s.ready, s.progressDue = true, never
+	if s.request.Progress {
+		s.progressDue = p.watchServer.reminders + progressReminders
+	}
 	if p.watchServer.random.Below(30) == 0 {
+		s.progressDue = 0
 		p.watchServer.hub.Ask(s.number)
 	}
 	p.serveWatchers()
@@ -268,6 +275,7 @@ func onProgressTimer(w *World, ev *event) {
 		return
 	}
 	p.watchServer.hub.Remind()
+	p.watchServer.reminders++
 	p.serveWatchers()
 	w.reschedule(ev, watch.ProgressNanos)
 }
@@ -299,6 +307,7 @@ func onStreamKeepAlive(w *World, ev *event) {
 		s.drop()
 		return
 	}
+	s.checkServed()
 	w.reschedule(ev, max(keepAliveNanos, int64(w.plan.Node.Tick)))
 }
 

@@ -126,3 +126,15 @@ func TestACompactionFailsAStreamOnlyIfARemainingKeyHasChanged(t *testing.T) {
 	require.Empty(t, r.Check(q, sent("a/1"), rpctypes.ErrGRPCCompacted))
 	require.NotEmpty(t, r.Check(q, sent("a/2"), rpctypes.ErrGRPCCompacted), "the stream has a gap")
 }
+
+func TestACompactionCutsARangeOnlyIfARemainingKeyHasChanged(t *testing.T) {
+	r := newRun(t)
+	r.put("a/2", "second")
+	q := &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte("a0")}
+	first := []*mvccpb.KeyValue{r.Get("a/1", 3)}
+	r.put("a/1", "new")
+	require.False(t, r.MayCut(q, 3, nil), "nothing is compacted")
+	r.commit(kv.Command{Kind: kv.Compact, Revision: 3})
+	require.True(t, r.MayCut(q, 3, nil))
+	require.False(t, r.MayCut(q, 3, first), "the changed key was sent")
+}

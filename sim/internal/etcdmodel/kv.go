@@ -126,6 +126,14 @@ func (e *evaluation) execute(request any) proto.Message {
 	return r
 }
 
+// MayCut reports whether a compaction may cut the response to a range after the keys sent. header
+// is the response's revision.
+func (c *Call) MayCut(q *pb.RangeRequest, header int64, sent []*mvccpb.KeyValue) bool {
+	c.streamed = sent
+	e := evaluation{Call: c, base: header}
+	return c.Compacted() > cmp.Or(max(q.Revision, 0), header) && e.restHasChanged(e.read(q).Kvs)
+}
+
 // restHasChanged reports whether a failed stream has sent the first keys of all without a gap, and
 // one of the others was changed or deleted since. Only then may a compaction fail the stream.
 func (e *evaluation) restHasChanged(all []*mvccpb.KeyValue) bool {

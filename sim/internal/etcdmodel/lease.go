@@ -73,8 +73,11 @@ func (c *Call) checkLease(request, response any, err error) string {
 		return wrong
 	}
 	if r, ok := response.(*pb.LeaseKeepAliveResponse); ok && r.TTL == 0 {
+		if r.ID != request.(*pb.LeaseKeepAliveRequest).ID {
+			return fmt.Sprintf("the response is for lease %d", r.ID)
+		}
 		// As in etcd, the header has the node's own revision, which may be old.
-		return cmp.Or(c.CheckHeader(r, true), c.checkPresence(request.(*pb.LeaseKeepAliveRequest).ID, false))
+		return cmp.Or(c.CheckHeader(r, true), c.checkPresence(r.ID, false))
 	}
 	if wrong := c.CheckHeader(response, false); wrong != "" {
 		return wrong
@@ -124,6 +127,9 @@ func (c *Call) checkGrantedTTL(id, ttl int64) string {
 }
 
 func (c *Call) checkTimeToLive(q *pb.LeaseTimeToLiveRequest, r *pb.LeaseTimeToLiveResponse) string {
+	if r.ID != q.ID {
+		return fmt.Sprintf("the response is for lease %d", r.ID)
+	}
 	if r.TTL == -1 {
 		return c.checkPresence(q.ID, false)
 	}
@@ -133,6 +139,12 @@ func (c *Call) checkTimeToLive(q *pb.LeaseTimeToLiveRequest, r *pb.LeaseTimeToLi
 	}
 	if r.TTL < least || r.TTL >= r.GrantedTTL {
 		return fmt.Sprintf("%d of %d s remain, and by the log at least %d", r.TTL, r.GrantedTTL, least)
+	}
+	renews := func(l kv.Command) bool { return l.Kind == kv.KeepAlive && int64(l.Lease) == q.ID }
+	if l := c.leaseAtStart(q.ID); l != nil && !c.mayBeGranted(q.ID) && !c.logged(renews) {
+		if most := max(0, int64(l.Expiry)-int64(c.start.millis)) / 1000; r.TTL > most {
+			return fmt.Sprintf("%d s remain, and by the log at most %d", r.TTL, most)
+		}
 	}
 	if !q.Keys && len(r.Keys) > 0 || q.Keys && !c.mayList(q.ID, r.Header.Revision, r.Keys) {
 		return fmt.Sprintf("lease %d has the keys %q at no revision from %d on", q.ID, r.Keys, r.Header.Revision)

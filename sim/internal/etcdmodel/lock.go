@@ -43,8 +43,8 @@ func (m *LockMessage) String() string {
 // lockError returns an error as these services report it: with the code UNKNOWN.
 func lockError(message string) error { return status.Error(codes.Unknown, message) }
 
-// holder returns the oldest key of a lock or an election at a revision, or nil.
-func (h History) holder(name []byte, revision int64) *mvccpb.KeyValue {
+// Holder returns the oldest key of a lock or an election at a revision, or nil.
+func (h History) Holder(name []byte, revision int64) *mvccpb.KeyValue {
 	queue := h.keys([]byte(string(name)+"/"), []byte(string(name)+"0"), revision)
 	if len(queue) == 0 {
 		return nil
@@ -87,14 +87,14 @@ func (c *Call) CheckAcquire(q, r *LockMessage, campaign bool, err error) string 
 		f.add(lockError("mutex: session is expired"), own != nil && isGone(c.Revision()), false)
 		return c.checkOutcome(&f, err)
 	}
-	holds := func(at int64) bool { return !isGone(at) && bytes.Equal(c.holder(q.Name, at).GetKey(), own.Key) }
+	holds := func(at int64) bool { return !isGone(at) && bytes.Equal(c.Holder(q.Name, at).GetKey(), own.Key) }
 	switch {
 	case own == nil:
 		return "it succeeds, and has written no key"
 	case !campaign && (!bytes.Equal(r.Key, own.Key) || r.Header.Revision < own.ModRevision ||
 		!holds(r.Header.Revision)):
 		return fmt.Sprintf("%q gets the lock at revision %d, where the oldest key is %s",
-			r.Key, r.Header.Revision, Describe(c.holder(q.Name, r.Header.Revision)))
+			r.Key, r.Header.Revision, Describe(c.Holder(q.Name, r.Header.Revision)))
 	case campaign && (!bytes.Equal(r.Leader.Key, own.Key) || r.Leader.Rev != own.CreateRevision ||
 		r.Leader.Lease != own.Lease || !c.during(own.ModRevision, holds)):
 		return fmt.Sprintf("%s is elected, and its key %s has not been the oldest", r, Describe(own))
@@ -171,10 +171,10 @@ func (c *Call) CheckLeader(q, r *LockMessage, err error) string {
 	if err != nil {
 		var f failures
 		f.add(lockError("election: no leader"),
-			c.during(c.start.revision, func(at int64) bool { return c.holder(q.Name, at) == nil }), false)
+			c.during(c.start.revision, func(at int64) bool { return c.Holder(q.Name, at) == nil }), false)
 		return c.checkOutcome(&f, err)
 	}
-	if want := c.holder(q.Name, r.Header.Revision); !proto.Equal(r.Kv, want) {
+	if want := c.Holder(q.Name, r.Header.Revision); !proto.Equal(r.Kv, want) {
 		return fmt.Sprintf("the leader is %s, and at revision %d by the log %s",
 			Describe(r.Kv), r.Header.Revision, Describe(want))
 	}
@@ -185,7 +185,7 @@ func (c *Call) CheckLeader(q, r *LockMessage, err error) string {
 // Each response is newer than the last, and none of a leader's values is left out unless it was
 // compacted.
 func (c *Call) CheckObserved(q, r *LockMessage, last *mvccpb.KeyValue) string {
-	leads := func(at int64) bool { return at <= r.Header.Revision && proto.Equal(r.Kv, c.holder(q.Name, at)) }
+	leads := func(at int64) bool { return at <= r.Header.Revision && proto.Equal(r.Kv, c.Holder(q.Name, at)) }
 	switch sameLeader := r.Kv.CreateRevision == last.GetCreateRevision(); {
 	case !c.during(max(c.start.revision, r.Kv.ModRevision), leads):
 		return fmt.Sprintf("%s has not been the leader up to revision %d", Describe(r.Kv), r.Header.Revision)
@@ -198,5 +198,5 @@ func (c *Call) CheckObserved(q, r *LockMessage, last *mvccpb.KeyValue) string {
 
 // Waited reports whether another key was the oldest when a call of Lock or Campaign wrote its own.
 func (c *Call) Waited(name []byte) bool {
-	return !bytes.Equal(c.holder(name, c.Wrote[0]).Key, c.QueueKey().Key)
+	return !bytes.Equal(c.Holder(name, c.Wrote[0]).Key, c.QueueKey().Key)
 }

@@ -181,15 +181,22 @@ func (want *Change) Diff(revision uint64, got *kv.Change, previous bool) string 
 		return fmt.Sprintf("%s comes, and %s was due", ChangeText(got), want.text(revision))
 	}
 	switch was := got.Previous; {
+	case !sameMetadata(&got.Item, &want.Item):
+		return fmt.Sprintf("%s comes as %s, and by the log it is %s", ChangeText(got), Text(got.Item), Text(want.Item))
 	case !previous && was != nil:
 		return ChangeText(got) + " comes with the value before, which was not asked for"
 	case !previous:
 	case (was != nil) != want.Existed, was != nil &&
-		(was.ModRevision != want.Previous.ModRevision || string(was.Value) != string(want.Previous.Value)):
+		(was.ModRevision != want.Previous.ModRevision || string(was.Value) != string(want.Previous.Value) ||
+			string(was.Key) != want.Key || !sameMetadata(&was.Item, &want.Previous)):
 		return fmt.Sprintf("%s comes with another value before it than the one of revision %d",
 			ChangeText(got), want.Previous.ModRevision)
 	}
 	return ""
+}
+
+func sameMetadata(a, b *kv.Item) bool {
+	return a.CreateRevision == b.CreateRevision && a.Version == b.Version && a.Lease == b.Lease
 }
 
 func (want *Change) text(revision uint64) string {

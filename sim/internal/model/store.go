@@ -68,6 +68,7 @@ type KeyVersion struct {
 type Change struct {
 	Key, Value  string
 	Deleted     bool
+	Item        kv.Item  // the key's new item; zero for a delete
 	Existed     bool     // the key existed before the change
 	Previous    kv.Item  // its previous item
 	More        []Change // the revision's changes of other keys
@@ -206,7 +207,7 @@ func (st *Store) put(h *KeyHistory, next kv.Item, kept bool) (item kv.Item, chan
 		}
 		st.WrittenAt[value] = st.Applied()
 	}
-	return item, Change{Key: h.name, Value: value, Existed: old.Exists, Previous: old.Item}, wrong
+	return item, Change{Key: h.name, Value: value, Item: item, Existed: old.Exists, Previous: old.Item}, wrong
 }
 
 func (st *Store) remove(h *KeyHistory) Change {
