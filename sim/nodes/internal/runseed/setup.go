@@ -77,7 +77,7 @@ func drawSetup(p *faults.Plan, without []string) *setup {
 	s := &setup{
 		seed: p.Seed, nodes: p.Nodes, config: host.Default(), tls: r.IntN(4) == 0, access: r.IntN(2) == 0,
 		transports: pick(r, []string{"grpc"}, []string{"direct"}, []string{"grpc", "direct"}),
-		clients:    pick(r, 8, 8, 16), rate: pick(r, 10, 15, 30),
+		clients:    pick(r, 8, 8, 16), rate: pick(r, 20, 20, 30), // with fewer, often none overlap
 		bufferBytes: pick(r, 16<<10, 128<<10, 1<<20),
 		syncMax:     pick(r, 200*time.Microsecond, 2*time.Millisecond, 10*time.Millisecond, 50*time.Millisecond),
 		scheduler: simrt.Options{
