@@ -33,13 +33,13 @@ func (s *setup) drawConditions(seed uint64) {
 		s.scheduler.StepTime = stepTime
 	}
 	if s.has("slow-loops") {
-		s.stallOneIn = stallOneIn
+		s.stallOneIn, s.scheduler.DelayOneIn = stallOneIn, readerDelayOneIn
 	}
 	if s.has("short-timeouts") {
 		s.config.Server.RequestTimeout = host.Duration(timeout)
 	}
 	if s.has("bursts") {
-		s.clients, s.rate = 32, max(s.rate, 20) // four clients on each connection
+		s.clients = 32 // four clients on each connection
 	}
 	if s.has("knobs") {
 		s.drawKnobs(r)

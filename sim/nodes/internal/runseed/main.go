@@ -21,6 +21,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/coordination"
@@ -89,7 +90,9 @@ func runSeed() error {
 	var result *run.Result
 	var hash uint64
 	s.scheduler.Seed, s.scheduler.Trace = p.Seed^*schedule*0x9e3779b97f4a7c15, *trace
-	scheduled := simrt.Run(s.scheduler, func() { result, hash, err = simulate(p, s, &out) })
+	var running atomic.Pointer[simulation]
+	s.scheduler.Delay = func() { delayReader(running.Load()) }
+	scheduled := simrt.Run(s.scheduler, func() { result, hash, err = simulate(p, s, &running, &out) })
 	if err != nil {
 		out.Failures = append(out.Failures, "start: "+err.Error())
 	}
@@ -116,8 +119,11 @@ func loadPlan() (*faults.Plan, error) {
 	return faults.Decode(text)
 }
 
-// simulate runs chaos on simulated nodes, and fills in out. hash covers the network and the logs.
-func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Result, hash uint64, err error) {
+// simulate runs chaos on simulated nodes, and fills in running and out. hash covers the network and
+// the logs.
+func simulate(
+	p *faults.Plan, s *setup, running *atomic.Pointer[simulation], out *outcome.Outcome,
+) (result *run.Result, hash uint64, err error) {
 	began := time.Now()
 	time.AfterFunc(time.Duration(p.Safety)+overtimeMax, func() {
 		fmt.Fprintf(os.Stderr, "fatal error: run without end: not over after %v of virtual time\n\n%s",
@@ -128,6 +134,7 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 	if err != nil {
 		return nil, 0, err
 	}
+	running.Store(sim)
 	invariant.Annotate = sim.markAssertion
 	result, err = run.Run(context.Background(), run.Options{
 		Driver: sim.driver(), Links: sim, Plan: p, Dir: ".", Command: *replay,

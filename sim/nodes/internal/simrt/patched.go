@@ -26,7 +26,7 @@ func Run(o Options, f func()) Result {
 	go func() {
 		runtime.SimRun(runtime.SimOptions{
 			Seed: o.Seed, SwitchOneIn: o.SwitchOneIn, SleepOneIn: o.SleepOneIn, SleepMax: int64(o.SleepMax),
-			StepTime: int64(o.StepTime), Trace: o.Trace,
+			StepTime: int64(o.StepTime), Trace: o.Trace, DelayOneIn: o.DelayOneIn, Delay: o.Delay,
 		}, func() {
 			f()
 			done <- runtime.SimStop()

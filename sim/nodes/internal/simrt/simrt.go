@@ -36,6 +36,13 @@ type Options struct {
 	// StepTime is the virtual time from one switch point to the next, as if all processes shared
 	// one CPU. Timers then also fire while a goroutine holds a mutex. With 0, steps take no time.
 	StepTime time.Duration
+	// DelayOneIn is how many delay points there are, on average, for each one that calls Delay.
+	// With 0, none does. Delay points are the switch points, the operations on the types of
+	// sync/atomic, go statements and readings of the clock.
+	DelayOneIn uint64
+	// Delay runs on the goroutine that is at the delay point, and passes none itself. It may sleep,
+	// unless that goroutine holds a mutex that processes share: [Freeze] would leave it locked.
+	Delay func()
 	// Trace prints every switch to standard error. If two runs of a seed differ, the cause is in
 	// the goroutine that ran just before the first line that differs.
 	Trace bool

@@ -50,6 +50,7 @@ type simG struct {
 	turn       uint64 // the switch at which it is due; see simChoose
 	process    uint16
 	atPoint    bool // it is in simSwitchPoint, so a sleep is not its own
+	inDelay    bool // it is in SimOptions.Delay
 	needsBaton bool
 }
 
@@ -59,6 +60,8 @@ type SimOptions struct {
 	OvertakeBits, PauseOneIn      uint64
 	SleepMax, StepTime            int64
 	Trace                         bool
+	DelayOneIn                    uint64
+	Delay                         func()
 }
 
 // SimResult is documented as simrt.Result.
@@ -237,6 +240,7 @@ func simSwitchPoint() {
 	if !simulated() || gp != gp.m.curg || gp.m.locks != 0 {
 		return
 	}
+	simDelayPoint()
 	simStep(gp.bubble)
 	simAdvance(gp, sim.options.StepTime)
 	// The sleeps below let time pass, and so hide a busy loop from simStep.
@@ -267,6 +271,19 @@ func simSwitchPoint() {
 		Gosched()
 	}
 	gp.sim.atPoint = false
+}
+
+// simDelayPoint lets the seed call SimOptions.Delay on the caller's goroutine.
+func simDelayPoint() {
+	gp, o := getg(), &sim.options
+	if o.DelayOneIn == 0 || !simulated() || gp != gp.m.curg || gp.m.locks != 0 || gp.sim.atPoint || gp.sim.inDelay {
+		return
+	}
+	if simStreams.schedule.next()%o.DelayOneIn == 0 {
+		gp.sim.inDelay = true
+		o.Delay()
+		gp.sim.inDelay = false
+	}
 }
 
 // simAdvance lets a step of gp take virtual time, and runs the timers that become due. Unlike a

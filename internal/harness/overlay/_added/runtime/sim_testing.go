@@ -138,10 +138,12 @@ func simRealTime() int64 {
 	return seconds*1e9 + int64(nanos)
 }
 
-// SimTestPoint is a switch point that only tests have.
+// SimTestPoint is a switch point in a test. In other programs it is only a delay point.
 func SimTestPoint() {
 	if SimTesting {
 		simSwitchPoint()
+	} else {
+		simDelayPoint()
 	}
 }
 

@@ -29,7 +29,7 @@ import (
 
 var scenarios = map[string]func(){
 	"mixed": mixed, "freeze": freeze, "deadlock": deadlock, "livelock": livelock, "input": input, "race": race,
-	"spin": spin, "livelockOnChannel": livelockOnChannel, "steps": steps,
+	"spin": spin, "livelockOnChannel": livelockOnChannel, "steps": steps, "delays": delays,
 }
 
 var (
@@ -44,6 +44,9 @@ func main() {
 	must(err == nil, "the seed is a number")
 	options := simrt.Options{Seed: seed, SwitchOneIn: 3, SleepOneIn: 50, SleepMax: time.Millisecond}
 	options.StepTime, _ = time.ParseDuration(os.Getenv("STEP_TIME"))
+	if os.Getenv("DELAYS") != "" {
+		options.DelayOneIn, options.Delay = 5, func() { time.Sleep(rand.N(time.Microsecond)) }
+	}
 	result := simrt.Run(options, scenarios[os.Args[1]])
 	afterRun.Store(true)
 	shared.Lock()
@@ -233,6 +236,22 @@ func steps() {
 		close(make(chan int))
 	}
 	fmt.Println("took", time.Since(began), "fired", fired.Load())
+}
+
+// delays counts the updates that are lost between a load and a store.
+func delays() {
+	const goroutines, updates = 2, 100
+	var counter atomic.Int64
+	var group sync.WaitGroup
+	for range goroutines {
+		group.Go(func() {
+			for range updates {
+				counter.Store(counter.Load() + 1)
+			}
+		})
+	}
+	group.Wait()
+	fmt.Println("lost", goroutines*updates-counter.Load(), "updates")
 }
 
 func livelockOnChannel() {
