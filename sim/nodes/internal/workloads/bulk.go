@@ -43,7 +43,8 @@ func (c *Clients) writeBulk(ctx context.Context, way string) {
 			steps = append(steps, history.Step{Kind: history.Put, Key: fmt.Sprintf("%s%d/%03d", bulkPrefix, batch, i)})
 		}
 		call, cancel := c.call(ctx)
-		c.checkError("a batch", errorOf(writer.execute(call, transaction(steps...), 0))) // all or nothing
+		_, err := writer.execute(call, transaction(steps...), 0) // it is all or nothing
+		c.checkError("a batch", err)
 		cancel()
 	}
 	pause(ctx, 10*time.Second)

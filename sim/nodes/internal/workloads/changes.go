@@ -182,7 +182,8 @@ func (l *changeLog) verify() (violations []violation) {
 	}
 	first := map[change]event{} // as the first watcher got it
 	for _, w := range l.watchers {
-		got := slices.SortedFunc(slices.Values(w.events), func(a, b event) int { return compareChanges(a.change, b.change) })
+		got := slices.Clone(w.events)
+		slices.SortFunc(got, func(a, b event) int { return compareChanges(a.change, b.change) })
 		state := map[string]item{}
 		for _, e := range got {
 			other, seen := first[e.change]

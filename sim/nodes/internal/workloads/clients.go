@@ -356,6 +356,8 @@ func (c *Clients) eventually(check, what string, try func(context.Context) error
 		}
 		if time.Now().After(end) {
 			c.failf(check, "%v after the faults, %s: %v", recoveryMax, what, err)
+		}
+		if c.hasFailed() { // further waits would only cost time
 			return false
 		}
 	}

@@ -105,7 +105,8 @@ func (h *httpClient) fetch(
 		}
 		answer, err := io.ReadAll(response.Body)
 		response.Body.Close()
-		if to, _ := response.Location(); response.StatusCode == http.StatusTemporaryRedirect && to != nil && redirects < 2 {
+		to, _ := response.Location() // nil without that header
+		if response.StatusCode == http.StatusTemporaryRedirect && to != nil && redirects < 2 {
 			address, path = to.Host, to.RequestURI()
 			continue
 		}

@@ -125,7 +125,7 @@ func (h *httpClient) listLeases(ctx context.Context) (all []uint64, _ error) {
 			return nil, err
 		}
 		for _, text := range page.Leases {
-			id, _ := strconv.ParseUint(text, 10, 64) // a lease with a malformed id counts as missing
+			id, _ := strconv.ParseUint(text, 10, 64) // a malformed id counts as missing
 			all = append(all, id)
 		}
 		path = page.Next

@@ -87,10 +87,11 @@ func lockWithEtcd(ctx context.Context, etcd *clientv3.Client, conn grpc.ClientCo
 		mutex := concurrency.NewMutex(session, name)
 		err, h.release = mutex.Lock(ctx), mutex.Unlock
 	case "lock":
-		service, request := lockpb.NewLockClient(conn), &lockpb.LockRequest{Name: []byte(name), Lease: int64(granted.ID)}
+		service := lockpb.NewLockClient(conn)
+		request := &lockpb.LockRequest{Name: []byte(name), Lease: int64(granted.ID)}
 		var held *lockpb.LockResponse
 		held, err = service.Lock(ctx, request)
-		if status.Code(err) == codes.Unavailable && rand.N(2) == 0 { // the same lease keeps its place
+		if status.Code(err) == codes.Unavailable && rand.N(2) == 0 { // it keeps its place
 			held, err = service.Lock(ctx, request)
 		}
 		h.key = string(held.GetKey())

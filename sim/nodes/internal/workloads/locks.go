@@ -155,7 +155,8 @@ func (l *lock) takeTurn(p *program, etcd *clientv3.Client) error {
 		return err
 	}
 	return l.c.try(func(ctx context.Context) error {
-		if err := h.release(ctx); err != nil || !l.c.strict.Load() { // a delayed call may write the key again
+		// During the faults, a delayed call may write the key again.
+		if err := h.release(ctx); err != nil || !l.c.strict.Load() {
 			return err
 		}
 		r, err := etcd.Get(ctx, h.key)

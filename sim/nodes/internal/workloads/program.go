@@ -37,7 +37,8 @@ func (c *Clients) openPrograms() (all []*program) {
 // connect gives a program its clients, each of which connects when it is first used.
 func (c *Clients) connect(p *program) *program {
 	a := c.addresses(p.caller)
-	p.native, p.http, p.etcd, p.gateway = c.openGo(p.caller), newHTTPClient(a), newEtcdClient(a, false), newEtcdClient(a, true)
+	p.native, p.http = c.openGo(p.caller), newHTTPClient(a)
+	p.etcd, p.gateway = newEtcdClient(a, false), newEtcdClient(a, true)
 	return p
 }
 

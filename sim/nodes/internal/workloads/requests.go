@@ -64,7 +64,7 @@ func (c *Clients) runRequests(ctx context.Context) {
 		defer h.Close()
 		defer plain.Close()
 		plain.all[0].TLS = nil
-		if c.strict.Load() { // else a refusal of "Expect: 100-continue" breaks the write of the body
+		if c.strict.Load() { // else a refusal of "Expect: 100-continue" breaks the connection
 			h.transport.ExpectContinueTimeout = callTimeout
 		}
 		for pause(ctx, 300*time.Millisecond) {

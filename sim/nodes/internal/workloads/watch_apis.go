@@ -165,7 +165,7 @@ func (h *httpClient) watch(ctx context.Context, node int, q watchRequest, yield 
 		text = bytes.TrimSpace(bytes.TrimPrefix(text, []byte("data: ")))
 		switch number, isID := bytes.CutPrefix(text, []byte("id: ")); {
 		case isID:
-			id, _ = strconv.ParseUint(string(number), 10, 64) // a malformed id differs from the revision
+			id, _ = strconv.ParseUint(string(number), 10, 64) // a malformed id becomes a wrong one
 		case len(text) == 0 && id > 0:
 			yield(nil, id)
 			id = 0
@@ -238,7 +238,7 @@ func (e *etcdClient) watch(ctx context.Context, node int, q watchRequest, yield 
 	for started := true; ; {
 		if started && unanswered == nil && len(requests) > 0 {
 			next := requests[0]
-			if err := stream.Send(next); err != nil && err != io.EOF { // Recv returns the reason for EOF
+			if err := stream.Send(next); err != nil && err != io.EOF { // Recv has the reason for EOF
 				return err
 			}
 			unanswered = time.AfterFunc(answerMax, func() { cancel(fmt.Errorf("no answer to %v", next)) })

@@ -40,7 +40,8 @@ func (c *Clients) runWatches(ctx context.Context) {
 
 // drawWatch returns a random watch on keys that a program may read.
 func (c *Clients) drawWatch(p *program) watchRequest {
-	q := pick(watchPrefix(tenantPrefix, 0), watchRequest{key: pick(twins...)}, watchRequest{key: twins[0], end: twins[1]})
+	single, bounded := watchRequest{key: pick(twins...)}, watchRequest{key: twins[0], end: twins[1]}
+	q := pick(single, bounded, watchPrefix(tenantPrefix, 0))
 	if p.caller == Admin && rand.N(3) > 0 {
 		q = watchPrefix(pick("hot-", "hot-00", "key-", "pair-"), 0)
 	}
@@ -105,10 +106,11 @@ func (w *watcher) follow(ctx context.Context) error {
 	switch {
 	case errors.Is(err, errCompacted):
 		c.checkCompacted(w.String(), w.last+1)
-		c.changes.recordWatcher(w.watched)
-		_, floor := c.Revisions()
-		w.first, w.last, w.events = floor+1, floor, nil
-		return w.follow(ctx)
+		if _, floor := c.Revisions(); floor > w.last {
+			c.changes.recordWatcher(w.watched)
+			w.first, w.last, w.events = floor+1, floor, nil
+			return w.follow(ctx)
+		}
 	case context.Cause(stream) == errLeft && !errors.As(err, new(wrongAnswer)):
 		return nil
 	}
@@ -123,7 +125,8 @@ func (w *watcher) begin(known uint64, events []event, complete uint64) {
 		complete = events[0].revision - 1
 	}
 	// Without a quorum, some clients of etcd's API begin at the node's own revision.
-	if linearizable := w.way != wayEtcd && w.way != wayGateway; complete < known && (linearizable || w.c.strict.Load()) {
+	mayLag := (w.way == wayEtcd || w.way == wayGateway) && !w.c.strict.Load()
+	if complete < known && !mayLag {
 		w.c.failf("changes", "%v begins after revision %d, but was opened after %d", w, complete, known)
 	}
 	w.first, w.last = complete+1, complete
