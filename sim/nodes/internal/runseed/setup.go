@@ -87,6 +87,10 @@ func drawSetup(p *faults.Plan, without []string) *setup {
 	s.workloads = workloads.Draw(r, rand.New(rand.NewPCG(p.Seed, 4)), s.tls, s.access)
 	// Chaos's watches, leases and locks expect that a healthy cluster refuses nothing.
 	s.tight = r.IntN(2) == 0 && !slices.Contains(s.workloads, "coordination")
+	// More seeds get them without a draw, so that older saved plans keep their settings.
+	if p.Seed%3 == 0 && !s.tight && !s.has("coordination") && !s.has("quiet") {
+		s.workloads = append(s.workloads, "coordination")
+	}
 	s.workloads = slices.DeleteFunc(s.workloads, func(name string) bool { return slices.Contains(without, name) })
 
 	c := &s.config

@@ -74,7 +74,10 @@ type watched struct {
 }
 
 func (w *watched) String() string {
-	return fmt.Sprintf("a watcher on %s of %#v", w.way, w.watchRequest)
+	options := chosen([]option[string]{
+		{w.previous, "previous"}, {w.progress, "progress"}, {w.noPuts, "no puts"}, {w.noDeletes, "no deletes"},
+	}...)
+	return fmt.Sprintf("a watcher on %s of %q to %q from revision %d %q", w.way, w.key, w.end, w.from, options)
 }
 
 // changeLog compares the acknowledged and refused puts of chaos's workload with what the watchers

@@ -54,7 +54,7 @@ type workload struct {
 }
 
 var all = []workload{
-	{name: "coordination", percent: 25}, // chaos's watches, leases and locks
+	{name: "coordination", percent: 15}, // chaos's watches, leases and locks
 	{name: "cancels", percent: 60},
 	{name: "medium-values", percent: 25},
 	{name: "large-values", percent: 40},
@@ -82,7 +82,8 @@ var all = []workload{
 // drop them. Each seed draws some, also that of a saved plan:
 //
 //   - slow-steps: each use of a channel or mutex takes up to 4 µs, so timers fire during work.
-//   - slow-loops: during the faults, event loops sleep within a turn, for up to 2.5 s.
+//   - slow-loops: during the faults, event loops sleep within a turn, for up to 2.5 s, and
+//     readers of the store sleep between their atomic accesses.
 //   - short-timeouts: servers time out after 200 to 700 ms, before their clients do.
 //   - bursts: four clients on each connection send their operations together.
 //   - knobs: internal limits are lowered, so small states run the code for large ones.

@@ -3,6 +3,7 @@ package workloads
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
 	"path"
@@ -76,7 +77,7 @@ func (s *gatewayStream) SendMsg(message any) error {
 	response, err := s.http.send(s.ctx, http.MethodPost, s.http.at(s.node).Etcd,
 		"/v3/"+gatewayPaths[path.Base(s.method)], body)
 	if err != nil {
-		return err
+		return fmt.Errorf("no response: %w", err) // a plain io.EOF would mean that RecvMsg has one
 	}
 	if s.body, s.lines = response.Body, json.NewDecoder(response.Body); response.StatusCode == http.StatusOK {
 		return nil

@@ -35,6 +35,7 @@ type watchRequest struct {
 	from               uint64 // 0 for the revision after the current one
 	previous, progress bool
 	noPuts, noDeletes  bool
+	resumes            bool // the store has reached the revision before from
 }
 
 func watchPrefix(prefix string, from uint64) watchRequest {
@@ -133,7 +134,7 @@ func (h *httpClient) watch(ctx context.Context, node int, q watchRequest, yield 
 	if browser {
 		header[1] = "text/event-stream"
 	}
-	if browser && q.from > 1 && rand.N(2) == 0 { // it repeats an earlier query
+	if browser && q.resumes && rand.N(2) == 0 { // it repeats an earlier query
 		header, q.from = append(header, "Last-Event-ID", fmt.Sprint(q.from-1)), rand.N(q.from)
 	}
 	for _, parameter := range chosen([]option[[2]string]{
@@ -238,7 +239,8 @@ func (e *etcdClient) watch(ctx context.Context, node int, q watchRequest, yield 
 	for started := true; ; {
 		if started && unanswered == nil && len(requests) > 0 {
 			next := requests[0]
-			if err := stream.Send(next); err != nil && err != io.EOF { // Recv has the reason for EOF
+			// After EOF, Recv returns the reason.
+			if err := stream.Send(next); err != nil && err != io.EOF {
 				return err
 			}
 			unanswered = time.AfterFunc(answerMax, func() { cancel(fmt.Errorf("no answer to %v", next)) })

@@ -73,7 +73,7 @@ func (w *watcher) follow(ctx context.Context) error {
 		w.first, w.last = q.from, q.from-1
 	}
 	if w.first > 0 {
-		q.from = w.last + 1
+		q.from, q.resumes = w.last+1, w.last <= known
 	}
 	w.confirmed.Store(false)
 	w.reached.Store(w.last)
