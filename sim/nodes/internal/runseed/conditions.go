@@ -59,10 +59,8 @@ func (s *setup) drawKnobs(r *rand.Rand) {
 	// Its range fits the core simulator's states. Here a snapshot has megabytes, and a sync for
 	// each few kilobytes would make it take minutes.
 	s.knobs.SnapshotSyncBytes *= 256
-	// Clients see this limit, and the workload "responses" needs answers with hundreds of keys.
-	if s.has("responses") {
-		s.knobs.EtcdTxnKeys = 0
-	}
+	// These limits would fail valid transactions, some with an unknown outcome.
+	s.knobs.EtcdTxnKeys, s.knobs.EtcdComparedKeys = 0, 0
 	// These knobs lower defaults, which apply only without the setting.
 	if s.knobs.SnapshotEntries != 0 {
 		s.config.Raft.SnapshotEntries = 0

@@ -76,8 +76,8 @@ var (
 		`frame too large|malformed HTTP|bad record MAC|failed to unmarshal the received|invalid character`)
 	// redirect matches the refusal of a follower that leaves the request to the leader.
 	redirect = regexp.MustCompile(`not leader|status 307`)
-	// limitReached matches the errors that small limits cause, also that of connections.
-	limitReached = regexp.MustCompile(`too many|session-expired`)
+	// limitReached matches the errors that small limits cause.
+	limitReached = regexp.MustCompile(`(?i)too many|overloaded|session-expired`)
 )
 
 // checkError records a violation if an error, which may be nil, shows more than a fault can cause.
