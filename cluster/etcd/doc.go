@@ -58,7 +58,7 @@
 //   - Creating one needs a quorum if the client is clientv3. For others the node waits for a quorum
 //     for at most server.request-timeout, and then begins at its own revision.
 //   - Progress notifications come every 5 to 10 s, and a progress request is answered once all
-//     watches of the stream have caught up.
+//     watches of the stream have caught up. It gets no answer while the node installs a snapshot.
 //   - A stream ends if the node begins to load a snapshot while it sends a revision in parts.
 //   - A response has about 1 MiB, or one larger revision. A stream that is not read is ended.
 //   - A compacted watch is removed at once, so a request to cancel it gets no response.

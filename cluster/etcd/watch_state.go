@@ -157,12 +157,7 @@ func (s *Watches) Take(id int64, b *watch.Batch) {
 	w := s.open[id]
 	invariant.Equal(len(w.changes), 0, "a watcher has sent its events before it takes a batch")
 	w.changes, w.revision = b.Changes, b.Revision
-	if filtersAllEvents(w.request) {
-		if w.changes = nil; len(b.Changes) > 0 && !w.awaited {
-			s.driver.Ready(id)
-			return
-		}
-	} else if b.More {
+	if b.More {
 		w.splitRevision = b.Revision + 1
 	}
 	for _, c := range w.takeUpTo(w.splitRevision) {

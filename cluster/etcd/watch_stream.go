@@ -151,20 +151,11 @@ func (w *watchStream) refuse(why string) {
 	w.withWatches(func() { w.watches.Refuse(why) })
 }
 
-// filtersAllEvents reports whether a watch excludes both puts and deletes. Such a watch still
-// reports progress.
-func filtersAllEvents(q *pb.WatchCreateRequest) bool {
-	return slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT) &&
-		slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
-}
-
 // WatchRequest converts etcd's request for a watch to the node's form.
 func WatchRequest(q *pb.WatchCreateRequest) watch.Request {
 	r := watch.Request{Key: q.Key, End: q.RangeEnd, Previous: q.PrevKv, Progress: q.ProgressNotify}
 	r.NoPuts = slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT)
-	// The node refuses a watch that filters out both puts and deletes. Such a watch asks for the
-	// deletes, and Watches.Take drops them.
-	r.NoDeletes = !r.NoPuts && slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
+	r.NoDeletes = slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
 	if q.StartRevision > 0 {
 		r.From = uint64(max(q.StartRevision-1, 1))
 	}

@@ -196,20 +196,17 @@ func TestWatchStream(t *testing.T) {
 			s.give("a", 11, 11)
 			s.expect("0 at 10: created", "0 at 11: 11")
 		},
-		"both filters leave progress": func(s *scriptedWatches) {
-			s.create("a", 8, &pb.WatchCreateRequest{
-				Filters: []pb.WatchCreateRequest_FilterType{
-					pb.WatchCreateRequest_NOPUT, pb.WatchCreateRequest_NODELETE,
-				},
-			})
-			s.give("a", 9, 9)
-			s.requestProgress()
-			s.give("a", 10, 10)
-			s.expect("0 at 8: created", "-1 at 10:")
-		},
 	} {
 		t.Run(name, func(t *testing.T) { synctest.Test(t, func(t *testing.T) { story(newScriptedWatches(t)) }) })
 	}
+}
+
+// The node sends progress only to a watcher that gets no changes, so it must apply both filters.
+func TestTheNodeAppliesBothFilters(t *testing.T) {
+	r := WatchRequest(&pb.WatchCreateRequest{Filters: []pb.WatchCreateRequest_FilterType{
+		pb.WatchCreateRequest_NOPUT, pb.WatchCreateRequest_NODELETE,
+	}})
+	require.True(t, r.NoPuts && r.NoDeletes)
 }
 
 // brokenStream fails to send, although its context has not ended.

@@ -49,13 +49,9 @@ func (w *Watch) Lacks(revision int64) int64 {
 	return 0
 }
 
-// GetsProgress reports whether a node at a revision must send the watch progress notifications. A
-// watch that filters out all events gets none while its keys are being deleted.
+// GetsProgress reports whether a node at a revision must send the watch progress notifications.
 func (w *Watch) GetsProgress(revision int64) bool {
-	q := w.Request
-	filtersAll := slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT) &&
-		slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
-	return q.ProgressNotify && q.StartRevision <= revision && !filtersAll
+	return w.Request.ProgressNotify && w.Request.StartRevision <= revision
 }
 
 // Check verifies a response with the events of all its fragments, or a report of progress.

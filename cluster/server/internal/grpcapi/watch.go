@@ -20,6 +20,9 @@ func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 	if !ok && q.Instance != "" {
 		return s.fail(ctx, service.Invalid("instance is not that of a WatchResponse"))
 	}
+	if q.NoPuts && q.NoDeletes {
+		return s.fail(ctx, service.Invalid("a watch without puts and deletes reports nothing"))
+	}
 	request := kvconvert.WatchOf(q)
 	request.Resume = watch.Resume{Source: source, Seen: q.SeenRevision}
 	w, batch, f := s.BeginWatch(ctx, s.newCaller(ctx), request)

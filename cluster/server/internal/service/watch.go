@@ -132,9 +132,6 @@ func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller,
 	if detail := s.Admission.InvalidRange(&kv.Range{Key: r.Key, End: r.End}); detail != "" {
 		return nil, nil, Invalid(detail)
 	}
-	if r.NoPuts && r.NoDeletes {
-		return nil, nil, Invalid("a watch without puts and deletes reports nothing")
-	}
 	w := &Watch{s: s, caller: caller, key: r.Key, rangeEnd: r.End, from: r.From}
 	if s.InitHold(&w.hold, MethodWatch); !w.hold.Grow(watchBytes + watchKeyCopies*int64(len(r.Key)+len(r.End))) {
 		return nil, nil, WatchersFull(w.hold.Quota)
