@@ -80,14 +80,14 @@ func isPermanent(err error) bool {
 // of an earlier release causes them, or another check verifies them.
 var explainedReasons = []client.Reason{
 	policy.ReasonDataFull, policy.ReasonDiskFull, policy.ReasonLeasesFull, policy.ReasonOtherCluster,
-	policy.ReasonMembersBehind, policy.ReasonUnsupported, policy.ReasonLeaseNotFound, policy.ReasonCompacted,
+	policy.ReasonMembersBehind, policy.ReasonLeaseNotFound, policy.ReasonCompacted,
 }
 
 // IsUnexplained reports whether err, the error of a valid call of the Go client, is a refusal that
-// no fault can explain.
+// no fault can explain. A refusal that the client itself makes says nothing about the store.
 func IsUnexplained(err error) bool {
 	refused, _ := errors.AsType[*client.RefusedError](err)
-	return isPermanent(err) && !slices.Contains(explainedReasons, refused.Reason)
+	return isPermanent(err) && refused.Reason.InAPI() && !slices.Contains(explainedReasons, refused.Reason)
 }
 
 // checkError records a violation in f if err is a refusal of a valid call that no fault explains.

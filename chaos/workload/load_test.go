@@ -30,6 +30,7 @@ func (s refusingStore) Do(context.Context, history.Operation, int) (history.Oper
 func TestOnlyARefusalThatNoFaultExplainsIsKept(t *testing.T) {
 	for reason, isKept := range map[client.Reason]bool{
 		policy.ReasonInvalid: true, policy.ReasonNoLeader: false, policy.ReasonDiskFull: false,
+		policy.ReasonClosed: false, policy.ReasonTooMany: false, policy.ReasonUnsupported: false,
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			recorder, err := linearizability.NewRecorder(io.Discard, linearizability.RecorderOptions{})
