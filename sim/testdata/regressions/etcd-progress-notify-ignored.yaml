@@ -1,736 +1,170 @@
 # With the bug etcd-progress-notify-ignored of sim/bugs (a watch of etcd with progress_notify gets notifications only if it also has prev_kv)
 # this run fails the check "etcd".
 version: 1
-seed: 37
-profile: etcd
-nodes: 5
-spares: 1
-safety: 60s
+seed: 369
+profile: standard
+nodes: 3
+safety: 12.370709s
 liveness: 60s
 node:
   tick: 100ms
   election_ticks: 5
   heartbeat_ticks: 1
-  request_ticks: 20
-  inflight: 8
-  apply_bytes: 1
-  read_retry_ticks: 2
-  snapshot_entries: 0
+  request_ticks: 50
+  message_bytes: 300
+  appends_inflight: 1
+  pending: 1
+  snapshot_entries: 1000
   snapshot_bytes: 500
-  tail_entries: 1000
-  segment_bytes: 1024
-  sessions_max: 8
+  tail_entries: 1
+  segment_bytes: 65536
   lease_reads: true
-  history_time: 1s
-  request_keys: 3
-  founding_version: 4
-  history_spare_bytes: 10000
-  memory_bytes: 1073741824
-  rebuild_deletes: 4
-  knobs:
-    leaf_keys: 4
-    commit_trim_writes: 1
-    disk_low_history_bytes: 235
-    encode_buffer_bytes: 1
-    snapshot_entries: 64
-    snapshot_bytes: 14429
-    tail_bytes: 39426
-    step_events: 8
-    forward_bytes: 257
-    accepted_calls: 2
-    etcd_unreserved_keys: 1
-    frame_bytes: 118
-  knobs_differ: true
+  history_time: 5s
 network:
-  latency_min: 500us
+  latency_min: 50us
   latency_max: 5ms
-  loss_ppm: 1000
-  duplicate_ppm: 1000
-  reorder_ppm: 200000
-  reorder_max: 500ms
+  ordered: true
 disk:
   sync_min: 100us
-  sync_max: 2ms
-cost:
-  key: 2us
-  event: 2us
-  kib: 20us
+  sync_max: 40ms
 clients:
-  count: 3
-  pipeline: 2
+  count: 2
+  pipeline: 1
   sessions: true
   attempt: 2s
   deadline: 3s
-  forward: true
-  doubling: true
-  controllers: 4
+  controllers: 3
   etcd_watchers: 2
 etcd:
   reads: true
-  txns: true
-  leases: true
   locks: true
-  pause: 1s
-  stall_ppm: 100000
-replacement: automatic
-silence: true
+  pause: 4s
+  refusal_ppm: 9375
 faults:
-  - {at: 0s, for: 60s, do: drift, node: "1", ppm: 60000}
-  - {at: 0s, for: 60s, do: drift, node: "3", ppm: 60000}
-  - {at: 0s, for: 60s, do: drift, node: "5", ppm: 60000}
-  - {at: 0s, for: 60s, do: late, ppm: 250000, latency: 30ms}
-  - {at: 1.441371s, for: 7.508951s, do: crash-at, node: follower, op: persisted, nth: 1}
-  - {at: 1.60469s, for: 5.083628s, do: partition, groups: [[3, 5], [1, 2, 4, 6]]}
-  - {at: 3.497308s, for: 252.755ms, do: rot, node: "3", part: end}
-  - {at: 3.497308s, when: is-accepted, for: 1s, do: disk-error, node: itself, nth: 7}
-  - {at: 3.497308s, when: marks-lost, after: 67.678ms, for: 41.324ms, do: stop, node: leader}
-  - {at: 3.497308s, when: promotes-successor, after: 67.183ms, for: 2.076179s, do: crash-at, node: itself, nth: 4}
-  - {at: 3.497308s, when: removes-predecessor, for: 283.1ms, do: old-directory, node: "3", part: late}
-  - {at: 3.63928s, for: 3.736541s, do: cut-forward, node: leader}
-  - {at: 3.63928s, for: 3.736541s, do: isolate, node: follower}
-  - {at: 4.664345s, for: 12.458ms, do: stop, node: leader}
-  - {at: 4.84791s, for: 186.43ms, do: isolate, node: "2"}
-  - {at: 5.580819s, for: 274.614ms, do: lose, message: MsgPreVoteResp, ppm: 300000}
-  - {at: 7.353821s, for: 853.124ms, do: isolate, node: leader}
-  - {at: 7.656192s, for: 5.747327s, do: crash-at, node: rising, op: recovery, nth: 4}
-  - {at: 9.089997s, for: 2.511ms, do: client-dies, client: 2}
-  - {at: 14.848358s, for: 6.213538s, do: crash-at, node: leader, nth: 1}
-  - {at: 16.594835s, for: 6.496494s, do: crash-at, node: follower, op: sync, nth: 1}
-  - {at: 18.400368s, for: 6.752839s, do: crash-at, node: rising, op: recovery, nth: 2}
-  - {at: 18.506117s, for: 451.757ms, do: busy, node: any}
-  - {at: 18.669179s, for: 2.699035s, do: one-way, node: leader}
-  - {at: 19.323494s, for: 2.239064s, do: disk-hang, node: follower}
-  - {at: 20.468599s, for: 471.77ms, do: rot, node: "4", part: identity}
-  - {at: 20.468599s, when: is-accepted, for: 1s, do: crash-at, node: itself, nth: 13}
-  - {at: 20.468599s, when: removes-predecessor, after: 68.066ms, for: 34.986ms, do: crash, node: "4"}
-  - {at: 20.468599s, when: marks-lost, after: 1.21ms, for: 4.554ms, do: old-directory, node: "4", part: late}
-  - {at: 21.033753s, for: 9.328037s, do: lose, peer: "2", message: MsgVote, ppm: 50000}
-  - {at: 24.636515s, for: 2.382455s, do: one-way, node: leader}
-  - {at: 25.793714s, for: 76.5ms, do: client-cut, node: "3"}
-  - {at: 26.556698s, when: logs-change, for: 94.283ms, do: busy, node: itself}
-  - {at: 32.103601s, for: 1.113215s, do: partition, groups: [[3, 6], [1, 2, 4, 5]]}
-  - {at: 33.633985s, for: 111.11ms, do: isolate, node: "4"}
-  - {at: 37.921905s, when: votes, after: 34.942ms, for: 47.533ms, do: isolate, node: itself}
-  - {at: 41.561457s, for: 7.716571s, do: disk-error, node: leader, op: write, nth: 3}
-  - {at: 41.594834s, for: 832.09ms, do: isolate, node: follower}
-  - {at: 42.962814s, for: 2.137165s, do: isolate, node: leader}
-  - {at: 45.832646s, for: 52.211ms, do: partition, groups: [[2, 5, 6], [1, 3, 4]]}
-  - {at: 47.623542s, for: 683.988ms, do: flap, node: any, period: 1.285407s}
-  - {at: 49.165175s, for: 413.167ms, do: partition, groups: [[1, 2, 3, 6], [4, 5]]}
-  - {at: 50.98707s, when: starts, after: 697us, for: 22.165ms, do: disk-full, node: leader}
-  - {at: 51.631149s, for: 682.043ms, do: flap, node: rising, period: 1.950264s}
-  - {at: 55.807421s, for: 249.421ms, do: disk-slow, node: leader, latency: 9.02ms}
-  - {at: 59.143738s, for: 856.262ms, do: lose, message: MsgAppResp, ppm: 1000000}
+  - {at: 5.737662s, do: lose, ppm: 1000000}
+  - {at: 5.74249s, do: drift, node: "1", ppm: 1}
+  - {at: 10.067498s, do: crash-at, node: "1", op: recovery, nth: 1}
 operations:
-  - {at: 187.251ms, client: 2, do: txn, key: k1, number: 425}
-  - {at: 627.334ms, client: 3, do: put-if-present, key: k1, number: 330, keyed: true}
-  - {at: 689.051ms, client: 3, do: txn, key: k1, number: 334}
-  - {at: 1.234878s, client: 2, do: transfer, node: 3, number: 560}
-  - {at: 1.267879s, client: 2, do: pages, number: 514}
-  - {at: 2.092946s, client: 1, do: txn, key: k1, number: 401}
-  - {at: 3.053944s, client: 3, do: delete, key: k1, number: 137, keyed: true}
-  - {at: 3.069695s, client: 2, do: delete, key: k1, number: 310, keyed: true}
-  - {at: 3.980414s, client: 3, do: again, number: 563}
-  - {at: 4.15892s, client: 3, do: put-if-present, key: k1, number: 411}
-  - {at: 4.247641s, client: 2, do: put-if-present, key: k1, number: 183}
-  - {at: 4.293468s, client: 1, do: put, key: k1, number: 82, keyed: true}
-  - {at: 5.56231s, client: 3, do: txn, key: k1, number: 142}
-  - {at: 6.146413s, client: 2, do: put, key: k1, number: 347}
-  - {at: 6.201781s, client: 1, do: pages, node: 5, number: 193}
-  - {at: 6.217647s, client: 3, do: delete, key: k1, number: 445, keyed: true}
-  - {at: 6.236485s, client: 1, do: txn, key: k1, number: 384, keyed: true}
-  - {at: 6.274457s, client: 2, do: txn, key: k1, number: 94}
-  - {at: 6.27568s, client: 2, do: delete, key: k1, number: 332, keyed: true}
-  - {at: 6.362245s, client: 3, do: put, key: k1, number: 403}
-  - {at: 6.411864s, client: 3, do: get-at, key: k1, node: 3, number: 136}
-  - {at: 6.419573s, client: 1, do: delete, key: k1, number: 320, keyed: true}
-  - {at: 6.4423s, client: 1, do: put-if-present, key: k1, number: 10}
-  - {at: 6.496482s, client: 1, do: get, key: k1, number: 39}
-  - {at: 6.565369s, client: 3, do: txn, key: k1, number: 147}
-  - {at: 6.596369s, client: 2, do: delete, key: k1, number: 251}
-  - {at: 6.639773s, client: 2, do: delete, key: k1, number: 396, keyed: true}
-  - {at: 6.640341s, client: 2, do: again, number: 564}
-  - {at: 6.675269s, client: 3, do: txn, key: k1, number: 185, keyed: true}
-  - {at: 6.675401s, client: 2, do: pages, node: 2, number: 32}
-  - {at: 6.737558s, client: 2, do: delete, key: k1, number: 100, keyed: true}
-  - {at: 7.034853s, client: 2, do: get-at, key: k1, node: 2, number: 467}
-  - {at: 7.690938s, client: 3, do: get-at, key: k1, node: 5, number: 354}
-  - {at: 8.081234s, client: 2, do: get, key: k1, number: 492}
-  - {at: 8.305064s, client: 2, do: clear, key: k1, number: 527}
-  - {at: 8.65173s, client: 2, do: txn, key: k1, number: 461, keyed: true}
-  - {at: 8.667995s, client: 1, do: get-at, key: k1, node: 4, number: 15}
-  - {at: 8.67222s, client: 1, do: txn, key: k1, number: 239, keyed: true}
-  - {at: 8.698944s, client: 2, do: get-at, key: k1, node: 3, number: 24}
-  - {at: 8.730382s, client: 1, do: pages, number: 132}
-  - {at: 8.78361s, client: 1, do: get, key: k1, number: 30}
-  - {at: 8.792724s, client: 2, do: put, key: k1, number: 192}
-  - {at: 8.796411s, client: 1, do: get, key: k1, number: 213}
-  - {at: 8.843559s, client: 1, do: get, key: k1, number: 487}
-  - {at: 8.843911s, client: 3, do: get, key: k1, number: 37}
-  - {at: 8.845392s, client: 1, do: txn, key: k1, number: 317}
-  - {at: 8.876737s, client: 3, do: put, key: k1, number: 25, keyed: true}
-  - {at: 8.885088s, client: 2, do: txn, key: k1, number: 78}
-  - {at: 8.913803s, client: 3, do: get, key: k1, number: 170}
-  - {at: 8.914625s, client: 3, do: delete, key: k1, number: 453}
-  - {at: 8.945478s, client: 2, do: delete, key: k1, number: 102, keyed: true}
-  - {at: 8.949511s, client: 3, do: delete, key: k1, number: 1}
-  - {at: 8.968267s, client: 1, do: delete, key: k1, number: 345, keyed: true}
-  - {at: 8.981097s, client: 2, do: put, key: k1, number: 499, keyed: true}
-  - {at: 8.997869s, client: 2, do: txn, key: k1, number: 241}
-  - {at: 9.042345s, client: 1, do: delete, key: k1, number: 148, keyed: true}
-  - {at: 9.095795s, client: 1, do: get, key: k1, number: 233}
-  - {at: 9.121969s, client: 2, do: txn, key: k1, number: 420}
-  - {at: 9.126477s, client: 1, do: txn, key: k1, number: 19, keyed: true}
-  - {at: 9.253575s, client: 3, do: again, number: 565}
-  - {at: 9.40749s, client: 1, do: get, key: k1, number: 356}
-  - {at: 9.901038s, client: 2, do: pages, number: 283}
-  - {at: 10.152487s, client: 3, do: put, key: k1, number: 247}
-  - {at: 10.370048s, client: 2, do: get, key: k1, number: 42}
-  - {at: 10.875064s, client: 2, do: delete, key: k1, number: 110, keyed: true}
-  - {at: 11.061835s, client: 3, do: get-at, key: k1, node: 3, number: 141}
-  - {at: 11.354009s, client: 3, do: delete, key: k1, number: 284, keyed: true}
-  - {at: 11.358184s, client: 3, do: get, key: k1, number: 441}
-  - {at: 12.837332s, client: 1, do: delete, key: k1, number: 397, keyed: true}
-  - {at: 12.851202s, client: 2, do: txn, key: k1, number: 184, keyed: true}
-  - {at: 13.006872s, client: 1, do: put-if-present, key: k1, number: 56, keyed: true}
-  - {at: 13.215364s, client: 1, do: txn, key: k1, number: 532}
-  - {at: 13.474284s, client: 3, do: get, key: k1, number: 400}
-  - {at: 13.828289s, client: 2, do: clear, key: k1, number: 250}
-  - {at: 14.227748s, client: 3, do: delete, key: k1, number: 299, keyed: true}
-  - {at: 14.815897s, client: 3, do: txn, key: k1, number: 526}
-  - {at: 14.823953s, client: 1, do: get-at, key: k1, node: 4, number: 221}
-  - {at: 14.841678s, client: 2, do: txn, key: k1, number: 249, keyed: true}
-  - {at: 14.847816s, client: 2, do: txn, key: k1, number: 515, keyed: true}
-  - {at: 14.859267s, client: 2, do: clear, key: k1, number: 451}
-  - {at: 14.874579s, client: 2, do: txn, key: k1, number: 495, keyed: true}
-  - {at: 14.883528s, client: 1, do: get-at, key: k1, node: 6, number: 429}
-  - {at: 14.896574s, client: 1, do: txn, key: k1, number: 265, keyed: true}
-  - {at: 14.896649s, client: 2, do: again, number: 567}
-  - {at: 14.898938s, client: 2, do: put, key: k1, number: 309}
-  - {at: 14.934367s, client: 3, do: txn, key: k1, number: 92, keyed: true}
-  - {at: 14.935516s, client: 3, do: put, key: k1, number: 421, keyed: true}
-  - {at: 14.940437s, client: 3, do: delete, key: k1, number: 538}
-  - {at: 14.95868s, client: 3, do: delete, key: k1, number: 41, keyed: true}
-  - {at: 14.9723s, client: 3, do: delete, key: k1, number: 327}
-  - {at: 14.975045s, client: 3, do: delete, key: k1, number: 391}
-  - {at: 14.98714s, client: 2, do: get, key: k1, number: 11}
-  - {at: 14.992417s, client: 2, do: clear, key: k1, number: 140}
-  - {at: 15.054328s, client: 3, do: clear, key: k1, number: 128, keyed: true}
-  - {at: 15.071509s, client: 2, do: delete, key: k1, number: 168}
-  - {at: 15.074531s, client: 1, do: put, key: k1, number: 59, keyed: true}
-  - {at: 15.102408s, client: 2, do: txn, key: k1, number: 424, keyed: true}
-  - {at: 15.181188s, client: 3, do: get-at, key: k1, node: 2, number: 374}
-  - {at: 15.236962s, client: 1, do: delete, key: k1, number: 465}
-  - {at: 15.258508s, client: 3, do: get, key: k1, number: 205}
-  - {at: 15.266359s, client: 3, do: get, key: k1, number: 301}
-  - {at: 15.295003s, client: 2, do: get, key: k1, number: 291}
-  - {at: 15.584603s, client: 3, do: again, number: 566}
-  - {at: 15.624401s, client: 3, do: get-at, key: k1, node: 3, number: 9}
-  - {at: 15.780243s, client: 2, do: delete, key: k1, number: 493, keyed: true}
-  - {at: 15.837918s, client: 2, do: put, key: k1, number: 511, keyed: true}
-  - {at: 16.082145s, client: 1, do: get, key: k1, number: 90}
-  - {at: 16.212282s, client: 2, do: txn, key: k1, number: 531}
-  - {at: 16.214848s, client: 2, do: delete, key: k1, number: 426, keyed: true}
-  - {at: 16.477698s, client: 3, do: get, key: k1, number: 387}
-  - {at: 16.710722s, client: 1, do: delete, key: k1, number: 304}
-  - {at: 16.723093s, client: 3, do: again, number: 568}
-  - {at: 16.976854s, client: 2, do: get-at, key: k1, node: 5, number: 504}
-  - {at: 16.987013s, client: 1, do: put, key: k1, number: 121, keyed: true}
-  - {at: 17.002357s, client: 3, do: put-if-present, key: k1, number: 483}
-  - {at: 17.029687s, client: 2, do: txn, key: k1, number: 368}
-  - {at: 17.052323s, client: 3, do: delete, key: k1, number: 200}
-  - {at: 17.069023s, client: 2, do: txn, key: k1, number: 134}
-  - {at: 17.073753s, client: 1, do: txn, key: k1, number: 274, keyed: true}
-  - {at: 17.108281s, client: 3, do: txn, key: k1, number: 248}
-  - {at: 17.112103s, client: 3, do: put, key: k1, number: 404}
-  - {at: 17.141854s, client: 3, do: put, key: k1, number: 133, keyed: true}
-  - {at: 17.189309s, client: 3, do: put, key: k1, number: 470}
-  - {at: 17.196729s, client: 3, do: delete, key: k1, number: 364}
-  - {at: 17.209068s, client: 1, do: put-if-present, key: k1, number: 456}
-  - {at: 17.217353s, client: 3, do: txn, key: k1, number: 209, keyed: true}
-  - {at: 17.220518s, client: 1, do: again, number: 569}
-  - {at: 17.226172s, client: 2, do: put, key: k1, number: 53, keyed: true}
-  - {at: 17.289482s, client: 1, do: put, key: k1, number: 267}
-  - {at: 17.307904s, client: 1, do: txn, key: k1, number: 234, keyed: true}
-  - {at: 17.318895s, client: 3, do: put, key: k1, number: 449, keyed: true}
-  - {at: 17.344653s, client: 1, do: txn, key: k1, number: 505, keyed: true}
-  - {at: 17.393257s, client: 2, do: txn, key: k1, number: 236}
-  - {at: 17.41559s, client: 1, do: put-if-present, key: k1, number: 18, keyed: true}
-  - {at: 17.428851s, client: 1, do: put-if-present, key: k1, number: 253}
-  - {at: 17.629069s, client: 1, do: txn, key: k1, number: 362}
-  - {at: 17.642323s, client: 1, do: put, key: k1, number: 480}
-  - {at: 17.662646s, client: 3, do: txn, key: k1, number: 139}
-  - {at: 17.66713s, client: 2, do: txn, key: k1, number: 173, keyed: true}
-  - {at: 17.681012s, client: 3, do: get-at, key: k1, node: 4, number: 130}
-  - {at: 17.697128s, client: 3, do: put, key: k1, number: 228, keyed: true}
-  - {at: 17.70114s, client: 3, do: txn, key: k1, number: 271}
-  - {at: 17.703856s, client: 3, do: delete, key: k1, number: 433}
-  - {at: 17.716177s, client: 3, do: put, key: k1, number: 406, keyed: true}
-  - {at: 17.738152s, client: 2, do: put, key: k1, number: 343}
-  - {at: 17.76298s, client: 3, do: get, key: k1, number: 28}
-  - {at: 17.785881s, client: 1, do: txn, key: k1, number: 408, keyed: true}
-  - {at: 17.792839s, client: 2, do: get, key: k1, number: 16}
-  - {at: 17.794308s, client: 3, do: delete, key: k1, number: 462}
-  - {at: 17.803271s, client: 2, do: delete, key: k1, number: 286}
-  - {at: 17.829793s, client: 2, do: put-if-present, key: k1, number: 448, keyed: true}
-  - {at: 17.859211s, client: 1, do: get, key: k1, number: 261}
-  - {at: 17.865787s, client: 2, do: txn, key: k1, number: 341, keyed: true}
-  - {at: 17.866074s, client: 2, do: put-if-present, key: k1, number: 472, keyed: true}
-  - {at: 17.949827s, client: 2, do: put, key: k1, number: 395}
-  - {at: 17.98307s, client: 1, do: txn, key: k1, number: 150, keyed: true}
-  - {at: 17.987956s, client: 3, do: again, number: 570}
-  - {at: 17.988536s, client: 2, do: txn, key: k1, number: 337, keyed: true}
-  - {at: 18.013503s, client: 1, do: put-if-present, key: k1, number: 342}
-  - {at: 18.01379s, client: 1, do: delete, key: k1, number: 226, keyed: true}
-  - {at: 18.020881s, client: 1, do: txn, key: k1, number: 51}
-  - {at: 18.032411s, client: 2, do: delete, key: k1, number: 485, keyed: true}
-  - {at: 18.098796s, client: 3, do: get, key: k1, number: 52}
-  - {at: 18.113902s, client: 2, do: get, key: k1, number: 399}
-  - {at: 18.199599s, client: 1, do: again, number: 572}
-  - {at: 18.429295s, client: 1, do: put-if-present, key: k1, number: 152, keyed: true}
-  - {at: 18.42934s, client: 3, do: again, number: 571}
-  - {at: 18.761272s, client: 1, do: again, number: 573}
-  - {at: 18.811396s, client: 1, do: delete, key: k1, number: 321}
-  - {at: 18.872022s, client: 3, do: put, key: k1, target: deposed, number: 543}
-  - {at: 18.873887s, client: 2, do: put, key: k1, target: deposed, number: 544}
-  - {at: 19.236096s, client: 1, do: transfer, node: 3, number: 559}
-  - {at: 19.498454s, client: 3, do: txn, key: k1, number: 179, keyed: true}
-  - {at: 19.515753s, client: 2, do: put-if-present, key: k1, number: 190, keyed: true}
-  - {at: 19.525625s, client: 3, do: get, key: k1, number: 244}
-  - {at: 19.53857s, client: 3, do: pages, number: 212}
-  - {at: 19.54004s, client: 1, do: txn, key: k1, number: 458, keyed: true}
-  - {at: 19.555334s, client: 2, do: put-if-present, key: k1, number: 127, keyed: true}
-  - {at: 19.561578s, client: 1, do: put, key: k1, number: 422}
-  - {at: 19.564105s, client: 3, do: txn, key: k1, number: 101}
-  - {at: 19.591344s, client: 3, do: get-at, key: k1, node: 2, number: 6}
-  - {at: 19.600247s, client: 1, do: delete, key: k1, number: 490, keyed: true}
-  - {at: 19.600257s, client: 3, do: txn, key: k1, number: 138, keyed: true}
-  - {at: 19.618919s, client: 3, do: txn, key: k1, number: 89, keyed: true}
-  - {at: 19.624119s, client: 2, do: put-if-present, key: k1, number: 116, keyed: true}
-  - {at: 19.624768s, client: 2, do: put-if-present, key: k1, number: 303}
-  - {at: 19.63545s, client: 1, do: get, key: k1, number: 266}
-  - {at: 19.636293s, client: 1, do: txn, key: k1, number: 155}
-  - {at: 19.639778s, client: 3, do: put, key: k1, number: 107}
-  - {at: 19.673778s, client: 2, do: put, key: k1, number: 201, keyed: true}
-  - {at: 19.697703s, client: 1, do: txn, key: k1, number: 529, keyed: true}
-  - {at: 19.702739s, client: 1, do: put, key: k1, number: 300}
-  - {at: 19.7034s, client: 3, do: delete, key: k1, number: 479}
-  - {at: 19.721909s, client: 2, do: delete, key: k1, number: 14, keyed: true}
-  - {at: 19.722681s, client: 1, do: delete, key: k1, number: 506}
-  - {at: 19.729013s, client: 2, do: get, key: k1, number: 199}
-  - {at: 19.736178s, client: 2, do: put, key: k1, number: 437}
-  - {at: 19.738955s, client: 2, do: get, key: k1, number: 333}
-  - {at: 19.764651s, client: 3, do: put-if-present, key: k1, number: 378}
-  - {at: 19.810856s, client: 3, do: get, key: k1, number: 464}
-  - {at: 19.830237s, client: 3, do: put, key: k1, number: 289}
-  - {at: 19.833359s, client: 1, do: delete, key: k1, number: 258, keyed: true}
-  - {at: 19.836927s, client: 2, do: again, number: 575}
-  - {at: 19.850668s, client: 2, do: txn, key: k1, number: 298, keyed: true}
-  - {at: 19.852858s, client: 1, do: put-if-present, key: k1, number: 70, keyed: true}
-  - {at: 19.853823s, client: 2, do: get, key: k1, number: 242}
-  - {at: 19.904965s, client: 2, do: txn, key: k1, number: 371}
-  - {at: 19.908152s, client: 1, do: put, key: k1, number: 149, keyed: true}
-  - {at: 19.911089s, client: 3, do: delete, key: k1, number: 355}
-  - {at: 19.980587s, client: 2, do: delete, key: k1, number: 125}
-  - {at: 20.306713s, client: 2, do: again, number: 574}
-  - {at: 21.22396s, client: 1, do: delete, key: k1, number: 96}
-  - {at: 21.26541s, client: 2, do: txn, key: k1, number: 540}
-  - {at: 21.811463s, client: 2, do: put, key: k1, number: 372, keyed: true}
-  - {at: 23.144022s, client: 1, do: get, key: k1, number: 256}
-  - {at: 23.157535s, client: 2, do: get-at, key: k1, node: 3, number: 382}
-  - {at: 23.653964s, client: 2, do: put-if-present, key: k1, number: 143}
-  - {at: 24.482921s, client: 3, do: txn, key: k1, number: 311, keyed: true}
-  - {at: 24.637022s, client: 3, do: txn, key: k1, number: 87}
-  - {at: 24.694081s, client: 3, do: delete, key: k1, number: 88, keyed: true}
-  - {at: 24.720441s, client: 1, do: put, key: k1, target: deposed, number: 548}
-  - {at: 24.727316s, client: 2, do: txn, key: k1, number: 153, keyed: true}
-  - {at: 24.739342s, client: 2, do: delete, key: k1, number: 498, keyed: true}
-  - {at: 24.743105s, client: 2, do: get, key: k1, number: 86}
-  - {at: 24.752905s, client: 1, do: delete, key: k1, number: 474}
-  - {at: 24.759893s, client: 2, do: txn, key: k1, number: 264}
-  - {at: 24.766502s, client: 3, do: put-if-present, key: k1, number: 204}
-  - {at: 24.779496s, client: 1, do: txn, key: k1, number: 167, keyed: true}
-  - {at: 24.7821s, client: 1, do: put-if-present, key: k1, number: 373, keyed: true}
-  - {at: 24.805725s, client: 3, do: delete, key: k1, number: 223}
-  - {at: 24.807276s, client: 1, do: put, key: k1, target: deposed, number: 547}
-  - {at: 24.817763s, client: 1, do: txn, key: k1, number: 259, keyed: true}
-  - {at: 24.849989s, client: 3, do: pages, number: 231}
-  - {at: 24.870622s, client: 2, do: txn, key: k1, number: 427, keyed: true}
-  - {at: 24.881966s, client: 1, do: get-at, key: k1, node: 6, number: 393}
-  - {at: 24.884259s, client: 2, do: get, key: k1, number: 430}
-  - {at: 24.902405s, client: 1, do: txn, key: k1, number: 407, keyed: true}
-  - {at: 24.951393s, client: 1, do: get, key: k1, number: 534}
-  - {at: 24.957082s, client: 1, do: txn, key: k1, number: 43}
-  - {at: 24.957132s, client: 1, do: put, key: k1, number: 443, keyed: true}
-  - {at: 24.962033s, client: 2, do: delete, key: k1, number: 144, keyed: true}
-  - {at: 24.965401s, client: 3, do: txn, key: k1, number: 360}
-  - {at: 24.97183s, client: 3, do: put, key: k1, target: deposed, number: 545}
-  - {at: 25.018352s, client: 3, do: put, key: k1, target: deposed, number: 546}
-  - {at: 25.024619s, client: 2, do: get-at, key: k1, node: 4, number: 165}
-  - {at: 25.037966s, client: 1, do: txn, key: k1, number: 324}
-  - {at: 25.045875s, client: 2, do: delete, key: k1, number: 35, keyed: true}
-  - {at: 25.060632s, client: 2, do: put, key: k1, number: 344}
-  - {at: 25.075037s, client: 2, do: pages, number: 27}
-  - {at: 25.076788s, client: 3, do: txn, key: k1, number: 296, keyed: true}
-  - {at: 25.112903s, client: 1, do: txn, key: k1, number: 225}
-  - {at: 25.306692s, client: 3, do: again, number: 576}
-  - {at: 25.39698s, client: 1, do: again, number: 578}
-  - {at: 25.593225s, client: 1, do: put-if-present, key: k1, number: 405, keyed: true}
-  - {at: 25.697203s, client: 1, do: again, number: 577}
-  - {at: 26.536884s, client: 1, do: get, key: k1, number: 210}
-  - {at: 26.624103s, client: 1, do: put, key: k1, number: 466, keyed: true}
-  - {at: 26.907704s, client: 2, do: get-at, key: k1, node: 4, number: 46}
-  - {at: 26.976863s, client: 1, do: get, key: k1, number: 47}
-  - {at: 27.699868s, client: 3, do: txn, key: k1, number: 164}
-  - {at: 27.92864s, client: 2, do: put, key: k1, target: deposed, number: 555}
-  - {at: 27.953005s, client: 2, do: put-if-present, key: k1, number: 415, keyed: true}
-  - {at: 28.008279s, client: 2, do: put, key: k1, number: 268, keyed: true}
-  - {at: 28.018846s, client: 2, do: get, key: k1, number: 75}
-  - {at: 28.021055s, client: 1, do: put, key: k1, number: 111}
-  - {at: 28.025975s, client: 1, do: txn, key: k1, number: 71}
-  - {at: 28.035857s, client: 2, do: get, key: k1, number: 447}
-  - {at: 28.066567s, client: 2, do: delete, key: k1, number: 34, keyed: true}
-  - {at: 28.066627s, client: 1, do: delete, key: k1, number: 369, keyed: true}
-  - {at: 28.07669s, client: 1, do: put-if-present, key: k1, number: 431, keyed: true}
-  - {at: 28.090178s, client: 1, do: delete, key: k1, number: 279}
-  - {at: 28.093883s, client: 2, do: txn, key: k1, number: 377}
-  - {at: 28.095525s, client: 1, do: txn, key: k1, number: 227, keyed: true}
-  - {at: 28.098082s, client: 3, do: put, key: k1, target: deposed, number: 551}
-  - {at: 28.111098s, client: 3, do: put, key: k1, target: deposed, number: 556}
-  - {at: 28.116409s, client: 3, do: put, key: k1, target: deposed, number: 552}
-  - {at: 28.124645s, client: 2, do: delete, key: k1, number: 302}
-  - {at: 28.148293s, client: 1, do: delete, key: k1, number: 442}
-  - {at: 28.205102s, client: 1, do: get-at, key: k1, node: 3, number: 194}
-  - {at: 28.207523s, client: 2, do: get-at, key: k1, node: 2, number: 206}
-  - {at: 28.224695s, client: 1, do: put, key: k1, target: deposed, number: 554}
-  - {at: 28.231844s, client: 3, do: put, key: k1, target: deposed, number: 549}
-  - {at: 28.26117s, client: 2, do: get, key: k1, number: 486}
-  - {at: 28.279994s, client: 3, do: clear, key: k1, number: 80}
-  - {at: 28.281716s, client: 2, do: clear, key: k1, number: 315, keyed: true}
-  - {at: 28.30316s, client: 2, do: put, key: k1, number: 240, keyed: true}
-  - {at: 28.308454s, client: 1, do: put, key: k1, target: deposed, number: 550}
-  - {at: 28.331473s, client: 2, do: get, key: k1, number: 502}
-  - {at: 28.333726s, client: 2, do: put, key: k1, number: 95, keyed: true}
-  - {at: 28.336721s, client: 3, do: txn, key: k1, number: 246}
-  - {at: 28.369481s, client: 2, do: txn, key: k1, number: 222, keyed: true}
-  - {at: 28.370706s, client: 1, do: put, key: k1, number: 81}
-  - {at: 28.371757s, client: 2, do: put-if-present, key: k1, number: 402}
-  - {at: 28.385041s, client: 1, do: put-if-present, key: k1, number: 218, keyed: true}
-  - {at: 28.395688s, client: 2, do: get, key: k1, number: 305}
-  - {at: 28.409262s, client: 1, do: delete, key: k1, number: 13}
-  - {at: 28.418278s, client: 1, do: put, key: k1, number: 3, keyed: true}
-  - {at: 28.42503s, client: 3, do: get-at, key: k1, node: 2, number: 383}
-  - {at: 28.428915s, client: 1, do: pages, number: 512}
-  - {at: 28.439727s, client: 3, do: delete, key: k1, number: 455, keyed: true}
-  - {at: 28.445445s, client: 2, do: put-if-present, key: k1, number: 278}
-  - {at: 28.451741s, client: 2, do: put-if-present, key: k1, number: 255, keyed: true}
-  - {at: 28.484641s, client: 1, do: get, key: k1, number: 243}
-  - {at: 28.493482s, client: 3, do: delete, key: k1, number: 160}
-  - {at: 28.499337s, client: 1, do: put-if-present, key: k1, number: 187, keyed: true}
-  - {at: 28.806129s, client: 3, do: again, number: 579}
-  - {at: 29.058837s, client: 3, do: get, key: k1, number: 348}
-  - {at: 29.682888s, client: 1, do: transfer, node: 3, number: 561}
-  - {at: 29.907068s, client: 3, do: put-if-present, key: k1, number: 339}
-  - {at: 30.835699s, client: 2, do: get-at, key: k1, node: 2, number: 31}
-  - {at: 30.885516s, client: 1, do: txn, key: k1, number: 517}
-  - {at: 30.890186s, client: 1, do: put-if-present, key: k1, number: 500}
-  - {at: 30.895326s, client: 3, do: txn, key: k1, number: 488, keyed: true}
-  - {at: 30.906807s, client: 3, do: get, key: k1, number: 156}
-  - {at: 30.928929s, client: 3, do: put, key: k1, number: 269}
-  - {at: 30.931262s, client: 3, do: get, key: k1, number: 471}
-  - {at: 30.958196s, client: 2, do: txn, key: k1, number: 450}
-  - {at: 30.973564s, client: 1, do: txn, key: k1, number: 252, keyed: true}
-  - {at: 30.97479s, client: 2, do: put, key: k1, number: 203}
-  - {at: 30.983818s, client: 3, do: delete, key: k1, number: 314, keyed: true}
-  - {at: 31.020146s, client: 2, do: pages, node: 5, number: 380}
-  - {at: 31.03679s, client: 2, do: delete, key: k1, number: 444, keyed: true}
-  - {at: 31.0437s, client: 3, do: txn, key: k1, number: 329}
-  - {at: 31.045668s, client: 2, do: put-if-present, key: k1, number: 230, keyed: true}
-  - {at: 31.049312s, client: 3, do: delete, key: k1, number: 439}
-  - {at: 31.051587s, client: 2, do: delete, key: k1, number: 207, keyed: true}
-  - {at: 31.061518s, client: 2, do: put, key: k1, number: 494}
-  - {at: 31.104716s, client: 2, do: put-if-present, key: k1, number: 74, keyed: true}
-  - {at: 31.116473s, client: 3, do: put-if-present, key: k1, number: 338, keyed: true}
-  - {at: 31.118534s, client: 2, do: txn, key: k1, number: 386, keyed: true}
-  - {at: 31.139288s, client: 1, do: get, key: k1, number: 262}
-  - {at: 31.140022s, client: 2, do: delete, key: k1, number: 290}
-  - {at: 31.1404s, client: 1, do: delete, key: k1, number: 4}
-  - {at: 31.165756s, client: 3, do: txn, key: k1, number: 36}
-  - {at: 31.167728s, client: 1, do: put-if-present, key: k1, number: 103, keyed: true}
-  - {at: 31.172123s, client: 3, do: txn, key: k1, number: 84, keyed: true}
-  - {at: 31.178854s, client: 3, do: get, key: k1, number: 276}
-  - {at: 31.189104s, client: 2, do: delete, key: k1, number: 195}
-  - {at: 31.192571s, client: 3, do: put, key: k1, number: 83}
-  - {at: 31.198122s, client: 3, do: get, key: k1, number: 104}
-  - {at: 31.216003s, client: 2, do: get-at, key: k1, node: 5, number: 518}
-  - {at: 31.235804s, client: 2, do: txn, key: k1, number: 172, keyed: true}
-  - {at: 31.242052s, client: 2, do: put, key: k1, number: 358}
-  - {at: 31.249478s, client: 2, do: clear, key: k1, number: 79}
-  - {at: 31.270621s, client: 2, do: get, key: k1, number: 124}
-  - {at: 31.328183s, client: 1, do: again, number: 581}
-  - {at: 31.625824s, client: 3, do: delete, key: k1, number: 281, keyed: true}
-  - {at: 31.634202s, client: 3, do: again, number: 580}
-  - {at: 31.863484s, client: 2, do: put, key: k1, number: 370}
-  - {at: 32.156456s, client: 1, do: again, number: 582}
-  - {at: 33.228851s, client: 2, do: get, key: k1, number: 161}
-  - {at: 33.645857s, client: 3, do: txn, key: k1, number: 446, keyed: true}
-  - {at: 33.924948s, client: 3, do: txn, key: k1, number: 328, keyed: true}
-  - {at: 34.278583s, client: 1, do: put, key: k1, number: 273, keyed: true}
-  - {at: 35.634792s, client: 3, do: txn, key: k1, number: 67, keyed: true}
-  - {at: 35.89238s, client: 2, do: get, key: k1, number: 263}
-  - {at: 35.894237s, client: 3, do: delete, key: k1, number: 123, keyed: true}
-  - {at: 35.895968s, client: 1, do: clear, key: k1, number: 482}
-  - {at: 35.934223s, client: 3, do: get, key: k1, number: 118}
-  - {at: 35.980515s, client: 3, do: get, key: k1, number: 237}
-  - {at: 36.032186s, client: 3, do: put, key: k1, number: 117}
-  - {at: 36.036166s, client: 3, do: clear, key: k1, number: 72}
-  - {at: 36.039974s, client: 3, do: get, key: k1, number: 318}
-  - {at: 36.057128s, client: 2, do: delete, key: k1, number: 522}
-  - {at: 36.088683s, client: 2, do: put-if-present, key: k1, number: 220}
-  - {at: 36.110768s, client: 3, do: get-at, key: k1, node: 2, number: 537}
-  - {at: 36.127324s, client: 3, do: put, key: k1, number: 146, keyed: true}
-  - {at: 36.136214s, client: 2, do: again, number: 583}
-  - {at: 36.16405s, client: 1, do: get, key: k1, number: 376}
-  - {at: 36.169991s, client: 1, do: delete, key: k1, number: 182}
-  - {at: 36.207542s, client: 1, do: put-if-present, key: k1, number: 45, keyed: true}
-  - {at: 36.212119s, client: 1, do: put, key: k1, number: 521}
-  - {at: 36.221611s, client: 3, do: get-at, key: k1, node: 6, number: 69}
-  - {at: 36.242296s, client: 1, do: put-if-present, key: k1, number: 359, keyed: true}
-  - {at: 36.242376s, client: 1, do: delete, key: k1, number: 54}
-  - {at: 36.249357s, client: 2, do: put, key: k1, number: 260}
-  - {at: 36.267834s, client: 1, do: put-if-present, key: k1, number: 40, keyed: true}
-  - {at: 36.272938s, client: 3, do: get, key: k1, number: 181}
-  - {at: 36.275691s, client: 3, do: txn, key: k1, number: 520, keyed: true}
-  - {at: 36.285348s, client: 3, do: again, number: 585}
-  - {at: 36.288223s, client: 3, do: txn, key: k1, number: 26}
-  - {at: 36.342887s, client: 2, do: put-if-present, key: k1, number: 322, keyed: true}
-  - {at: 36.356697s, client: 3, do: delete, key: k1, number: 432}
-  - {at: 36.417885s, client: 2, do: again, number: 584}
-  - {at: 36.691308s, client: 3, do: get, key: k1, number: 169}
-  - {at: 37.483697s, client: 3, do: get, key: k1, number: 277}
-  - {at: 37.621432s, client: 1, do: get, key: k1, number: 282}
-  - {at: 37.888735s, client: 2, do: get-at, key: k1, node: 6, number: 108}
-  - {at: 38.490939s, client: 3, do: delete, key: k1, number: 245}
-  - {at: 38.528997s, client: 2, do: pages, node: 3, number: 416}
-  - {at: 38.617236s, client: 2, do: get-at, key: k1, node: 3, number: 109}
-  - {at: 38.685051s, client: 1, do: put-if-present, key: k1, number: 473, keyed: true}
-  - {at: 38.69417s, client: 1, do: delete, key: k1, number: 178}
-  - {at: 38.722851s, client: 3, do: delete, key: k1, number: 379}
-  - {at: 38.768033s, client: 2, do: txn, key: k1, number: 385}
-  - {at: 38.770864s, client: 3, do: get-at, key: k1, node: 6, number: 516}
-  - {at: 38.786551s, client: 3, do: put, key: k1, number: 510, keyed: true}
-  - {at: 38.787263s, client: 2, do: put, key: k1, number: 413, keyed: true}
-  - {at: 38.846655s, client: 3, do: get, key: k1, number: 535}
-  - {at: 38.84762s, client: 2, do: put-if-present, key: k1, number: 294}
-  - {at: 38.871751s, client: 3, do: txn, key: k1, number: 216}
-  - {at: 38.898735s, client: 3, do: add, node: 6, number: 557}
-  - {at: 38.928276s, client: 3, do: txn, key: k1, number: 73, keyed: true}
-  - {at: 38.928513s, client: 3, do: clear, key: k1, number: 135}
-  - {at: 38.936007s, client: 2, do: again, number: 586}
-  - {at: 38.941337s, client: 2, do: txn, key: k1, number: 163}
-  - {at: 38.944688s, client: 3, do: put-if-present, key: k1, number: 306}
-  - {at: 38.953396s, client: 3, do: get, key: k1, number: 375}
-  - {at: 38.98487s, client: 3, do: get, key: k1, number: 198}
-  - {at: 38.992384s, client: 1, do: txn, key: k1, number: 17}
-  - {at: 39.016525s, client: 2, do: get, key: k1, number: 323}
-  - {at: 39.032445s, client: 1, do: delete, key: k1, number: 410, keyed: true}
-  - {at: 39.035112s, client: 1, do: delete, key: k1, number: 533}
-  - {at: 39.059155s, client: 3, do: txn, key: k1, number: 257}
-  - {at: 39.07407s, client: 2, do: get, key: k1, number: 112}
-  - {at: 39.075999s, client: 1, do: clear, key: k1, number: 392}
-  - {at: 39.681814s, client: 3, do: get, key: k1, number: 349}
-  - {at: 39.801914s, client: 2, do: txn, key: k1, number: 361, keyed: true}
-  - {at: 39.895304s, client: 1, do: get, key: k1, number: 528}
-  - {at: 39.961781s, client: 1, do: txn, key: k1, number: 489, keyed: true}
-  - {at: 40.303132s, client: 3, do: again, number: 587}
-  - {at: 41.045761s, client: 3, do: promote, node: 6, number: 558}
-  - {at: 41.193017s, client: 2, do: put, key: k1, number: 65, keyed: true}
-  - {at: 41.578913s, client: 3, do: delete, key: k1, number: 357}
-  - {at: 41.879023s, client: 1, do: put, key: k1, number: 158, keyed: true}
-  - {at: 41.917519s, client: 1, do: put, key: k1, number: 530, keyed: true}
-  - {at: 41.924895s, client: 2, do: again, number: 588}
-  - {at: 41.926447s, client: 2, do: again, number: 589}
-  - {at: 41.932522s, client: 1, do: delete, key: k1, number: 365}
-  - {at: 41.935771s, client: 3, do: get, key: k1, number: 174}
-  - {at: 41.942868s, client: 1, do: txn, key: k1, number: 325}
-  - {at: 41.944062s, client: 2, do: get, key: k1, number: 366}
-  - {at: 41.956059s, client: 1, do: txn, key: k1, number: 409, keyed: true}
-  - {at: 41.966422s, client: 3, do: pages, number: 340}
-  - {at: 41.975071s, client: 1, do: put, key: k1, number: 419, keyed: true}
-  - {at: 41.990381s, client: 1, do: txn, key: k1, number: 196}
-  - {at: 42.00162s, client: 2, do: put-if-present, key: k1, number: 50, keyed: true}
-  - {at: 42.010669s, client: 2, do: transfer, node: 3, number: 562}
-  - {at: 42.011676s, client: 2, do: get-at, key: k1, node: 2, number: 468}
-  - {at: 42.012073s, client: 3, do: delete, key: k1, number: 523, keyed: true}
-  - {at: 42.03339s, client: 1, do: txn, key: k1, number: 469}
-  - {at: 42.033889s, client: 3, do: txn, key: k1, number: 217, keyed: true}
-  - {at: 42.040978s, client: 1, do: get, key: k1, number: 457}
-  - {at: 42.070106s, client: 2, do: put, key: k1, number: 394}
-  - {at: 42.07121s, client: 1, do: put, key: k1, number: 126}
-  - {at: 42.110476s, client: 3, do: txn, key: k1, number: 484, keyed: true}
-  - {at: 42.112685s, client: 1, do: delete, key: k1, number: 105, keyed: true}
-  - {at: 42.112906s, client: 3, do: txn, key: k1, number: 509}
-  - {at: 42.145143s, client: 2, do: txn, key: k1, number: 208, keyed: true}
-  - {at: 42.147105s, client: 2, do: put-if-present, key: k1, number: 157, keyed: true}
-  - {at: 42.155724s, client: 3, do: again, number: 592}
-  - {at: 42.186814s, client: 2, do: put, key: k1, number: 454, keyed: true}
-  - {at: 42.186817s, client: 3, do: txn, key: k1, number: 254, keyed: true}
-  - {at: 42.193997s, client: 2, do: get-at, key: k1, node: 5, number: 331}
-  - {at: 42.200598s, client: 3, do: get-at, key: k1, node: 3, number: 60}
-  - {at: 42.212381s, client: 3, do: put, key: k1, number: 115, keyed: true}
-  - {at: 42.222423s, client: 1, do: put, key: k1, number: 460}
-  - {at: 42.22622s, client: 1, do: delete, key: k1, number: 507}
-  - {at: 42.236007s, client: 2, do: get, key: k1, number: 48}
-  - {at: 42.240007s, client: 3, do: txn, key: k1, number: 389}
-  - {at: 42.269634s, client: 3, do: pages, number: 66}
-  - {at: 42.2887s, client: 1, do: put-if-present, key: k1, number: 119}
-  - {at: 42.314248s, client: 2, do: put-if-present, key: k1, number: 519}
-  - {at: 42.323459s, client: 1, do: txn, key: k1, number: 21, keyed: true}
-  - {at: 42.333928s, client: 1, do: get, key: k1, number: 166}
-  - {at: 42.335572s, client: 1, do: get-at, key: k1, node: 3, number: 513}
-  - {at: 42.347558s, client: 1, do: delete, key: k1, number: 481, keyed: true}
-  - {at: 42.592724s, client: 1, do: delete, key: k1, number: 49}
-  - {at: 42.602854s, client: 3, do: txn, key: k1, number: 76, keyed: true}
-  - {at: 42.672838s, client: 1, do: txn, key: k1, number: 352, keyed: true}
-  - {at: 42.704177s, client: 1, do: delete, key: k1, number: 367, keyed: true}
-  - {at: 42.727338s, client: 3, do: txn, key: k1, number: 162}
-  - {at: 42.731769s, client: 1, do: put-if-present, key: k1, number: 287, keyed: true}
-  - {at: 42.758299s, client: 1, do: get, key: k1, number: 417}
-  - {at: 42.76774s, client: 1, do: txn, key: k1, number: 508, keyed: true}
-  - {at: 42.770768s, client: 2, do: put-if-present, key: k1, number: 312}
-  - {at: 42.774184s, client: 3, do: put, key: k1, number: 58, keyed: true}
-  - {at: 42.775023s, client: 3, do: delete, key: k1, number: 171, keyed: true}
-  - {at: 42.776316s, client: 2, do: txn, key: k1, number: 476}
-  - {at: 42.791592s, client: 1, do: pages, node: 1, number: 191}
-  - {at: 42.810329s, client: 2, do: put-if-present, key: k1, number: 414, keyed: true}
-  - {at: 42.887315s, client: 2, do: put-if-present, key: k1, number: 412}
-  - {at: 42.889314s, client: 1, do: put-if-present, key: k1, number: 211, keyed: true}
-  - {at: 42.897261s, client: 1, do: again, number: 590}
-  - {at: 42.907267s, client: 2, do: txn, key: k1, number: 539}
-  - {at: 42.916968s, client: 2, do: get, key: k1, number: 335}
-  - {at: 42.941279s, client: 1, do: txn, key: k1, number: 293}
-  - {at: 42.946911s, client: 2, do: put, key: k1, number: 275, keyed: true}
-  - {at: 42.947763s, client: 3, do: txn, key: k1, number: 501, keyed: true}
-  - {at: 42.962347s, client: 1, do: get-at, key: k1, node: 4, number: 57}
-  - {at: 42.973981s, client: 3, do: get, key: k1, number: 319}
-  - {at: 42.986252s, client: 3, do: get, key: k1, number: 326}
-  - {at: 43.026418s, client: 3, do: put-if-present, key: k1, number: 229, keyed: true}
-  - {at: 43.028155s, client: 2, do: again, number: 591}
-  - {at: 43.033627s, client: 2, do: again, number: 595}
-  - {at: 43.03967s, client: 1, do: delete, key: k1, number: 8, keyed: true}
-  - {at: 43.041471s, client: 3, do: txn, key: k1, number: 316}
-  - {at: 43.045447s, client: 3, do: put-if-present, key: k1, number: 313}
-  - {at: 43.046706s, client: 3, do: get, key: k1, number: 350}
-  - {at: 43.049278s, client: 3, do: put-if-present, key: k1, number: 120, keyed: true}
-  - {at: 43.052301s, client: 2, do: txn, key: k1, number: 536}
-  - {at: 43.054582s, client: 3, do: get, key: k1, number: 12}
-  - {at: 43.060422s, client: 3, do: get-at, key: k1, node: 6, number: 428}
-  - {at: 43.0852s, client: 1, do: txn, key: k1, number: 91}
-  - {at: 43.08973s, client: 1, do: clear, key: k1, number: 390}
-  - {at: 43.090285s, client: 3, do: delete, key: k1, number: 197, keyed: true}
-  - {at: 43.097287s, client: 1, do: put, key: k1, target: deposed, number: 541}
-  - {at: 43.120414s, client: 2, do: delete, key: k1, number: 85}
-  - {at: 43.122773s, client: 3, do: get, key: k1, number: 61}
-  - {at: 43.128524s, client: 1, do: again, number: 594}
-  - {at: 43.13581s, client: 3, do: get-at, key: k1, node: 2, number: 280}
-  - {at: 43.138281s, client: 3, do: txn, key: k1, number: 307}
-  - {at: 43.146499s, client: 1, do: put, key: k1, number: 503}
-  - {at: 43.147273s, client: 3, do: txn, key: k1, number: 346}
-  - {at: 43.155821s, client: 3, do: pages, node: 3, number: 436}
-  - {at: 43.160943s, client: 3, do: get, key: k1, number: 129}
-  - {at: 43.2211s, client: 3, do: txn, key: k1, number: 398}
-  - {at: 43.254399s, client: 2, do: txn, key: k1, number: 113, keyed: true}
-  - {at: 43.263484s, client: 3, do: again, number: 596}
-  - {at: 43.274307s, client: 2, do: get, key: k1, number: 435}
-  - {at: 43.29415s, client: 2, do: put, key: k1, number: 188, keyed: true}
-  - {at: 43.298603s, client: 1, do: get, key: k1, number: 55}
-  - {at: 43.29955s, client: 1, do: txn, key: k1, number: 154}
-  - {at: 43.311642s, client: 2, do: get, key: k1, number: 99}
-  - {at: 43.314807s, client: 1, do: put-if-present, key: k1, number: 463, keyed: true}
-  - {at: 43.325873s, client: 3, do: txn, key: k1, number: 202, keyed: true}
-  - {at: 43.33445s, client: 1, do: get, key: k1, number: 97}
-  - {at: 43.349157s, client: 2, do: again, number: 593}
-  - {at: 43.412561s, client: 3, do: get, key: k1, number: 295}
-  - {at: 43.414043s, client: 1, do: get-at, key: k1, node: 2, number: 145}
-  - {at: 43.446938s, client: 2, do: put, key: k1, target: deposed, number: 542}
-  - {at: 43.469426s, client: 1, do: txn, key: k1, number: 151}
-  - {at: 43.489382s, client: 1, do: put, key: k1, number: 477}
-  - {at: 43.504856s, client: 2, do: txn, key: k1, number: 114}
-  - {at: 43.514278s, client: 1, do: delete, key: k1, number: 63, keyed: true}
-  - {at: 43.515709s, client: 3, do: txn, key: k1, number: 159}
-  - {at: 44.304839s, client: 2, do: delete, key: k1, number: 270, keyed: true}
-  - {at: 44.855238s, client: 1, do: txn, key: k1, number: 219, keyed: true}
-  - {at: 44.881541s, client: 1, do: put-if-present, key: k1, number: 440, keyed: true}
-  - {at: 46.126582s, client: 2, do: put, key: k1, number: 381}
-  - {at: 46.849011s, client: 3, do: get, key: k1, number: 288}
-  - {at: 46.884288s, client: 1, do: txn, key: k1, number: 131, keyed: true}
-  - {at: 46.889593s, client: 3, do: again, number: 597}
-  - {at: 47.061423s, client: 1, do: txn, key: k1, number: 214, keyed: true}
-  - {at: 47.133024s, client: 2, do: again, number: 598}
-  - {at: 47.27525s, client: 1, do: txn, key: k1, number: 44}
-  - {at: 47.39746s, client: 1, do: get, key: k1, number: 175}
-  - {at: 47.411463s, client: 2, do: put, key: k1, number: 215}
-  - {at: 49.043969s, client: 3, do: get, key: k1, number: 297}
-  - {at: 49.471824s, client: 2, do: get, key: k1, number: 232}
-  - {at: 49.698048s, client: 1, do: put-if-present, key: k1, number: 525}
-  - {at: 49.699534s, client: 2, do: put, key: k1, target: deposed, number: 553}
-  - {at: 50.19043s, client: 2, do: txn, key: k1, number: 68, keyed: true}
-  - {at: 50.628558s, client: 1, do: txn, key: k1, number: 224}
-  - {at: 50.673862s, client: 1, do: txn, key: k1, number: 38}
-  - {at: 50.763641s, client: 2, do: txn, key: k1, number: 292, keyed: true}
-  - {at: 50.769662s, client: 1, do: again, number: 599}
-  - {at: 50.772374s, client: 1, do: delete, key: k1, number: 106, keyed: true}
-  - {at: 50.780548s, client: 3, do: again, number: 600}
-  - {at: 52.059111s, client: 2, do: get, key: k1, number: 438}
-  - {at: 52.231941s, client: 3, do: get, key: k1, number: 475}
-  - {at: 52.577097s, client: 3, do: delete, key: k1, number: 434, keyed: true}
-  - {at: 52.583996s, client: 2, do: again, number: 601}
-  - {at: 52.620911s, client: 1, do: put, key: k1, number: 363, keyed: true}
-  - {at: 52.627693s, client: 3, do: again, number: 602}
-  - {at: 53.053771s, client: 2, do: get, key: k1, number: 5}
-  - {at: 53.330509s, client: 1, do: delete, key: k1, number: 353}
-  - {at: 54.036185s, client: 1, do: put, key: k1, number: 452, keyed: true}
-  - {at: 54.634862s, client: 1, do: delete, key: k1, number: 176, keyed: true}
-  - {at: 54.864327s, client: 3, do: delete, key: k1, number: 180, keyed: true}
-  - {at: 54.867975s, client: 2, do: again, number: 604}
-  - {at: 55.167727s, client: 1, do: again, number: 603}
-  - {at: 55.30145s, client: 3, do: txn, key: k1, number: 459}
-  - {at: 55.396604s, client: 2, do: txn, key: k1, number: 186, keyed: true}
-  - {at: 55.672668s, client: 3, do: put, key: k1, number: 2, keyed: true}
-  - {at: 55.89693s, client: 3, do: txn, key: k1, number: 272, keyed: true}
-  - {at: 56.001902s, client: 1, do: txn, key: k1, number: 7, keyed: true}
-  - {at: 56.009944s, client: 3, do: delete, key: k1, number: 423, keyed: true}
-  - {at: 56.01051s, client: 3, do: again, number: 605}
-  - {at: 56.038055s, client: 1, do: put-if-present, key: k1, number: 98, keyed: true}
-  - {at: 56.073442s, client: 2, do: put, key: k1, number: 308, keyed: true}
-  - {at: 56.088026s, client: 1, do: delete, key: k1, number: 93, keyed: true}
-  - {at: 56.103839s, client: 2, do: txn, key: k1, number: 64, keyed: true}
-  - {at: 56.155547s, client: 3, do: get, key: k1, number: 22}
-  - {at: 56.167606s, client: 1, do: txn, key: k1, number: 351}
-  - {at: 56.16885s, client: 3, do: put, key: k1, number: 388, keyed: true}
-  - {at: 56.1691s, client: 1, do: put-if-present, key: k1, number: 23, keyed: true}
-  - {at: 56.169847s, client: 1, do: again, number: 608}
-  - {at: 56.174942s, client: 1, do: again, number: 607}
-  - {at: 56.177995s, client: 2, do: txn, key: k1, number: 285, keyed: true}
-  - {at: 56.188483s, client: 3, do: put-if-present, key: k1, number: 77, keyed: true}
-  - {at: 56.201071s, client: 2, do: get, key: k1, number: 418}
-  - {at: 56.225057s, client: 1, do: get, key: k1, number: 497}
-  - {at: 56.225058s, client: 2, do: get-at, key: k1, node: 1, number: 524}
-  - {at: 56.232013s, client: 2, do: put, key: k1, number: 336, keyed: true}
-  - {at: 56.25496s, client: 2, do: put, key: k1, number: 122, keyed: true}
-  - {at: 56.270004s, client: 3, do: get, key: k1, number: 62}
-  - {at: 56.272227s, client: 2, do: get, key: k1, number: 189}
-  - {at: 56.327118s, client: 1, do: put, key: k1, number: 496}
-  - {at: 56.332416s, client: 1, do: get, key: k1, number: 177}
-  - {at: 56.398726s, client: 2, do: pages, node: 3, number: 29}
-  - {at: 56.402732s, client: 2, do: txn, key: k1, number: 20}
-  - {at: 56.403874s, client: 3, do: put-if-present, key: k1, number: 491, keyed: true}
-  - {at: 56.441109s, client: 3, do: txn, key: k1, number: 238}
-  - {at: 56.453777s, client: 1, do: txn, key: k1, number: 478, keyed: true}
-  - {at: 56.897272s, client: 1, do: again, number: 606}
-  - {at: 57.136863s, client: 3, do: again, number: 609}
-  - {at: 57.582151s, client: 3, do: txn, key: k1, number: 235, keyed: true}
-  - {at: 59.687811s, client: 1, do: pages, number: 33}
-  - {at: 4.226453s, client: 1, do: replace, node: 3, number: 610}
-  - {at: 5.877088s, client: 2, do: promote, node: 3, number: 611}
-  - {at: 23.384746s, client: 3, do: promote, node: 4, number: 612}
+  - {at: 101ms, client: 1, do: get-at, key: k1, node: 3, number: 1}
+  - {at: 101.749ms, client: 2, do: past, number: 2}
+  - {at: 102.522ms, client: 1, do: get, key: k1, number: 3}
+  - {at: 103.16ms, client: 1, do: get, key: k1, number: 4}
+  - {at: 103.584ms, client: 2, do: put, key: k1, number: 5}
+  - {at: 103.866ms, client: 1, do: get, key: k1, number: 6}
+  - {at: 104.669ms, client: 2, do: clear, key: k1, number: 7}
+  - {at: 104.748ms, client: 2, do: list, key: k1, number: 8}
+  - {at: 105.606ms, client: 1, do: clear, key: k1, number: 9}
+  - {at: 105.752ms, client: 2, do: clear, key: k1, number: 10, keyed: true}
+  - {at: 106.057ms, client: 2, do: get-at, key: k1, node: 2, number: 11}
+  - {at: 106.703ms, client: 1, do: get, key: k1, number: 12}
+  - {at: 106.791ms, client: 1, do: list, key: k1, number: 13}
+  - {at: 107.159ms, client: 2, do: clear, key: kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk, number: 14}
+  - {at: 107.535ms, client: 2, do: get, key: k1, number: 15}
+  - {at: 108.293ms, client: 1, do: again, number: 16}
+  - {at: 109.287ms, client: 1, do: get-at, key: k1, node: 1, number: 17}
+  - {at: 148.236ms, client: 1, do: list, key: k1, number: 18}
+  - {at: 364.236ms, client: 2, do: list, key: k1, number: 19}
+  - {at: 601.835ms, client: 1, do: list, key: k1, number: 20}
+  - {at: 649.248ms, client: 1, do: list, key: k1, number: 21}
+  - {at: 813.299ms, client: 2, do: get, key: k1, number: 22}
+  - {at: 865.199ms, client: 2, do: put, key: k1, number: 23}
+  - {at: 1.085644s, client: 1, do: list, key: k1, number: 24}
+  - {at: 1.202644s, client: 1, do: list, key: k1, number: 25}
+  - {at: 1.307166s, client: 2, do: list, key: k1, number: 26}
+  - {at: 1.39827s, client: 1, do: list, key: k1, number: 27}
+  - {at: 1.645068s, client: 2, do: list, key: k1, number: 28}
+  - {at: 2.326659s, client: 2, do: list, key: k1, number: 29}
+  - {at: 2.799501s, client: 1, do: get-stale, key: k1, node: 3, number: 30}
+  - {at: 2.989923s, client: 1, do: past, number: 31}
+  - {at: 2.992295s, client: 1, do: transfer, number: 32}
+  - {at: 3.203636s, client: 2, do: get, key: k1, number: 33}
+  - {at: 3.361972s, client: 2, do: get, key: kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk, number: 34}
+  - {at: 3.75325s, client: 1, do: get, key: k1, number: 35}
+  - {at: 3.856439s, client: 1, do: list, key: k1, number: 36}
+  - {at: 3.856732s, client: 1, do: get, key: k1, number: 37}
+  - {at: 3.857229s, client: 1, do: get-stale, key: k1, node: 1, number: 38}
+  - {at: 3.857908s, client: 2, do: clear, key: '%2F', number: 39}
+  - {at: 3.858149s, client: 1, do: get-stale, key: k1, node: 2, number: 40}
+  - {at: 3.859335s, client: 1, do: get, key: k1, number: 41}
+  - {at: 3.859624s, client: 1, do: list, key: k1, number: 42}
+  - {at: 3.860456s, client: 2, do: past, number: 43}
+  - {at: 3.861988s, client: 1, do: get, key: k1, number: 44}
+  - {at: 3.863558s, client: 1, do: get, key: k1, number: 45}
+  - {at: 3.864941s, client: 1, do: past, number: 46}
+  - {at: 3.865811s, client: 2, do: list, key: k1, number: 47}
+  - {at: 3.968593s, client: 1, do: get, key: kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk, number: 48}
+  - {at: 4.188352s, client: 1, do: clear, key: '%2F', number: 49}
+  - {at: 4.1928s, client: 2, do: get, key: k1, number: 50}
+  - {at: 4.620051s, client: 2, do: get, key: k1, number: 51}
+  - {at: 5.915757s, client: 1, do: past, number: 52}
+  - {at: 5.916696s, client: 2, do: get, key: k1, number: 53}
+  - {at: 5.916864s, client: 1, do: list, key: k1, number: 54}
+  - {at: 5.917832s, client: 1, do: put, key: kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk, number: 55}
+  - {at: 5.918409s, client: 2, do: get, key: k1, number: 56}
+  - {at: 5.92002s, client: 1, do: clear, key: kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk, number: 57}
+  - {at: 5.920517s, client: 2, do: get, key: k1, number: 58}
+  - {at: 5.921502s, client: 1, do: list, key: k1, number: 59}
+  - {at: 5.921737s, client: 2, do: past, number: 60}
+  - {at: 5.921927s, client: 1, do: get, key: k1, number: 61}
+  - {at: 6.291788s, client: 1, do: get, key: k1, number: 62}
+  - {at: 6.291906s, client: 2, do: clear, key: kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk, number: 63}
+  - {at: 6.292436s, client: 1, do: past, number: 64}
+  - {at: 6.293478s, client: 2, do: list, key: k1, number: 65}
+  - {at: 6.293807s, client: 2, do: get, key: k1, number: 66}
+  - {at: 6.294723s, client: 1, do: get, key: k1, number: 67}
+  - {at: 6.294771s, client: 2, do: list, key: k1, number: 68}
+  - {at: 6.295305s, client: 1, do: list, key: k1, number: 69}
+  - {at: 6.295951s, client: 1, do: past, number: 70}
+  - {at: 6.296248s, client: 1, do: put, key: k1, number: 71}
+  - {at: 6.296296s, client: 1, do: list, key: k1, number: 72}
+  - {at: 6.297893s, client: 1, do: get-at, key: k1, node: 2, number: 73}
+  - {at: 6.298237s, client: 1, do: past, number: 74}
+  - {at: 6.298675s, client: 1, do: list, key: k1, number: 75}
+  - {at: 6.298965s, client: 1, do: get, key: k1, number: 76}
+  - {at: 6.299135s, client: 1, do: list, key: k1, number: 77}
+  - {at: 6.299324s, client: 2, do: list, key: k1, number: 78}
+  - {at: 6.3003s, client: 1, do: get, key: k1, number: 79}
+  - {at: 6.301179s, client: 1, do: get-at, key: k1, node: 2, number: 80}
+  - {at: 7.263488s, client: 1, do: get, key: k1, number: 81}
+  - {at: 7.263999s, client: 2, do: list, key: k1, number: 82}
+  - {at: 7.265498s, client: 1, do: list, key: k1, number: 83}
+  - {at: 7.265572s, client: 1, do: list, key: k1, number: 84}
+  - {at: 7.266145s, client: 1, do: get-stale, key: k1, node: 2, number: 85}
+  - {at: 7.267096s, client: 2, do: get-at, key: k1, node: 2, number: 86}
+  - {at: 7.268303s, client: 2, do: clear, key: '%2F', number: 87}
+  - {at: 7.268898s, client: 1, do: past, number: 88}
+  - {at: 7.271149s, client: 1, do: list, key: k1, number: 89}
+  - {at: 7.271555s, client: 1, do: get-at, key: k1, node: 3, number: 90}
+  - {at: 7.271822s, client: 1, do: get-stale, key: k1, node: 3, number: 91}
+  - {at: 7.272112s, client: 2, do: put, key: kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk, number: 92}
+  - {at: 7.272424s, client: 1, do: put-if-absent, key: kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk, number: 93, keyed: true}
+  - {at: 7.272459s, client: 1, do: list, key: k1, number: 94}
+  - {at: 7.272715s, client: 1, do: get, key: k1, number: 95}
+  - {at: 7.274786s, client: 2, do: again, number: 96}
+  - {at: 7.312336s, client: 1, do: list, key: k1, number: 97}
+  - {at: 7.627841s, client: 1, do: put-if-absent, key: k1, number: 98}
+  - {at: 7.999295s, client: 1, do: list, key: k1, number: 99}
+  - {at: 8.076861s, client: 1, do: list, key: k1, number: 100}
+  - {at: 8.698387s, client: 2, do: clear, key: k1, number: 101}
+  - {at: 8.960413s, client: 1, do: put, key: '%2F', number: 102}
+  - {at: 9.005077s, client: 1, do: put, key: '%2F', number: 103}
+  - {at: 9.015392s, client: 1, do: put, key: '%2F', number: 104}
+  - {at: 9.53892s, client: 2, do: get, key: k1, number: 105}
+  - {at: 9.539552s, client: 1, do: list, key: k1, number: 106}
+  - {at: 9.540108s, client: 1, do: get, key: k1, number: 107}
+  - {at: 9.542841s, client: 1, do: get, key: k1, number: 108}
+  - {at: 9.544382s, client: 1, do: list, key: k1, number: 109}
+  - {at: 9.544754s, client: 1, do: past, number: 110}
+  - {at: 9.544877s, client: 2, do: get, key: k1, number: 111}
+  - {at: 9.545496s, client: 2, do: get, key: k1, number: 112}
+  - {at: 9.545735s, client: 1, do: put-if-present, key: k1, number: 113}
+  - {at: 9.547331s, client: 2, do: get, key: k1, number: 114}
+  - {at: 9.54826s, client: 2, do: get, key: k1, number: 115}
+  - {at: 9.54839s, client: 1, do: get, key: k1, number: 116}
+  - {at: 9.548443s, client: 1, do: list, key: k1, number: 117}
+  - {at: 10.959539s, client: 1, do: past, number: 118}
+  - {at: 11.161779s, client: 2, do: get, key: k1, number: 119}
+  - {at: 11.224336s, client: 1, do: list, key: k1, number: 120}
+  - {at: 11.479943s, client: 1, do: get, key: k1, number: 121}
+  - {at: 11.849802s, client: 2, do: get, key: k1, number: 122}
+  - {at: 12.342011s, client: 1, do: list, key: k1, number: 123}
