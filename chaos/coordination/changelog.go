@@ -203,7 +203,8 @@ func (c *changeLog) since(revision uint64) []event {
 // history, and the history's floor never falls (docs/format/command.md).
 func verifyCompacted(err error, next, floor uint64) (oldest uint64, violation error) {
 	refused, _ := errors.AsType[*client.RefusedError](err)
-	switch oldest = refused.OldestRevision; {
+	oldest = refused.OldestRevision
+	switch {
 	case oldest < next:
 		return 0, fmt.Errorf("ended after revision %d: %w", next-1, err)
 	case oldest > floor:

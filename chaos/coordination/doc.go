@@ -14,7 +14,7 @@
 //
 // If a compaction overtakes that watch, the log has a gap, and the checks skip what needs the
 // missing revisions. A refusal is a claim too: "compacted" and "lease not found" are verified, and
-// each kind of call must succeed at least once (progress.go).
+// other errors go to Options.OnError. Each kind of call must succeed at least once (progress.go).
 //
 // An overloaded machine can hide a violation, but cannot cause a false one. For an event that must
 // not happen early, time is measured from before the request was sent until after the effect was

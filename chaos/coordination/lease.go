@@ -32,7 +32,7 @@ type lease struct {
 	automatic   bool // the client sent keep-alives by itself, which are not recorded
 	reliance
 
-	revoking, revoked time.Duration // when the revoke was sent, and when it was acknowledged
+	revoking, revoked time.Duration // when a revoke that may have ended it was sent, and acked
 	lastSeen          time.Duration // when the last read that found its keys was sent
 	goneAt            time.Duration // when the first response arrived that showed it was gone
 	// created is the revision of its keys, and absent that of the read that did not find them.
@@ -87,7 +87,7 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 		if isLeaseNotFound(err) {
 			s.goneAt = l.now()
 		} else {
-			l.checkError(&l.report.Leases.Findings, err)
+			l.noteError("leases", err)
 		}
 		return err != nil
 	}
@@ -128,7 +128,7 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 		}
 	}
 	if revoke && s.goneAt == 0 {
-		s.revoking = l.now()
+		sent := l.now()
 		if s.automatic {
 			err = granted.Revoke(ctx)
 		} else {
@@ -137,8 +137,9 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 		if !failed(err) {
 			s.revoked = l.now()
 			l.reach(leaseRevoked)
-		} else if isLeaseNotFound(err) {
-			s.revoking = 0 // it had expired
+		}
+		if !isLeaseNotFound(err) {
+			s.revoking = sent
 		}
 	} else if s.goneAt == 0 {
 		// Polling for the lease's keys starts only when the TTL has passed. An earlier expiry is
@@ -149,6 +150,8 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 		sent := l.now()
 		page, err := c.Range(ctx, []byte(prefix))
 		switch {
+		case l.o.Compactions && errors.Is(err, client.ErrCompacted): // they can overtake any read
+			return false
 		case failed(err):
 			return false
 		case len(page.Items) > 0:
@@ -161,10 +164,9 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 	if !isGone || !s.hasExpired() {
 		return
 	}
-	l.reach(leaseExpired)
 	select { // before the call of Err, which closes the channel if that is due
 	case <-granted.Lost():
-		l.reach(leaseLostSignaled)
+		l.reach(leaseExpired)
 	default:
 		l.withLock(func() { l.report.Leases.Unwarned++ })
 	}
@@ -186,9 +188,9 @@ func (r *Leases) check(all []lease, log *changeLog, up uptime) {
 		if err := s.verify(log, up); err != nil {
 			r.addViolation(fmt.Errorf("lease %d with a TTL of %v %w", s.id, s.ttl, err))
 		} else if s.automatic && s.lost > 0 {
-			r.skip("leases lost despite keep-alives")
+			r.countNotJudged("leases lost despite keep-alives")
 		} else if !s.automatic && s.lastSeen-s.acked > s.lifetimeMax() {
-			r.skip("late expiries without a steady leader")
+			r.countNotJudged("late expiries without a steady leader")
 		}
 	}
 }

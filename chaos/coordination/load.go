@@ -50,6 +50,8 @@ type Options struct {
 	// StoredValue, if set, returns the form in which the other clients store a value of their
 	// history.
 	StoredValue func(string) string
+	// OnError, if set, is called with the errors of valid calls that no check here verifies.
+	OnError func(caller string, err error)
 }
 
 // Load is the running workload of watchers, lease holders and lock holders.
@@ -62,31 +64,34 @@ type Load struct {
 	// Workers start new watches, leases and locks until the context `working` is canceled. Open
 	// watches may catch up until the context `running` is canceled, which also happens if the watch
 	// on all keys fails.
-	working, running         context.Context
+	parent, working, running context.Context
 	stopWorking, stopRunning context.CancelFunc
 	workers, logger          sync.WaitGroup
 
 	probes []probe // only probeLeaders uses it while the load runs
+
+	// Only Finish writes these.
+	floor       uint64 // the result of readFloor at the end, if final is true
+	final       bool   // the change log has every acknowledged write
+	timedOut    bool   // Finish has waited in vain for the goals
+	interrupted bool   // the context `parent` was canceled
 
 	mu     sync.Mutex
 	report Report
 	leases []lease
 	holds  []lockHold
 	open   map[*watch]struct{} // watches that have not been verified yet
-	final  bool                // the change log has every acknowledged write
-
-	healed time.Duration // when Finish was called
+	healed time.Duration       // when Finish was called
 	// reached holds the time of each goal's latest success. For a lock it is the time of the
 	// request.
-	reached  [goals]time.Duration
-	floor    uint64 // the result of readFloor at the end, if final is true
-	timedOut bool   // Finish has waited in vain for the goals
+	reached [goals]time.Duration
 }
 
 // Start opens the watch that records every change to the store, and then starts the workers that
 // use watches, leases and locks. Finish stops them.
 func Start(ctx context.Context, o Options) (*Load, error) {
 	l := &Load{o: o, now: newClock(), log: changeLog{deleted: map[string]deletion{}}, open: map[*watch]struct{}{}}
+	l.parent = ctx
 	l.running, l.stopRunning = context.WithCancel(ctx)
 	l.working, l.stopWorking = context.WithCancel(l.running)
 	for _, config := range []client.Config{
@@ -190,8 +195,6 @@ func (l *Load) Finish(timeout time.Duration) {
 	l.timedOut = errors.Is(ctx.Err(), context.DeadlineExceeded)
 	l.stopWorking()
 
-	ctx, cancel = context.WithTimeout(l.running, timeout)
-	defer cancel()
 	stopped := make(chan struct{})
 	go func() {
 		defer close(stopped)
@@ -199,25 +202,31 @@ func (l *Load) Finish(timeout time.Duration) {
 	}()
 	select {
 	case <-stopped:
-	case <-ctx.Done():
+	case <-time.After(timeout):
+		l.reportStalledWatches(timeout)
 	}
+
+	ctx, cancel = context.WithTimeout(l.running, timeout)
+	defer cancel()
 	newest := unknownRevision
-	final := pollUntil(ctx, func() bool {
+	l.final = pollUntil(ctx, func() bool {
 		if newest == unknownRevision {
 			newest = l.newestRevision(ctx, l.clients[0])
 		}
 		return l.log.revision() >= newest
 	})
-	if final {
+	if l.final {
 		l.floor = l.readFloor(l.clients[1])
+	} else if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		l.withLock(func() { l.report.Watches.Stalled = true })
 	}
+	l.interrupted = l.parent.Err() != nil
+}
 
+// reportStalledWatches records that the open watches have not caught up within timeout.
+func (l *Load) reportStalledWatches(timeout time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.final = final
-	if final || !errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return
-	}
 	l.report.Watches.Stalled = true
 	for w := range l.open { // max makes the choice repeatable
 		l.report.Watches.Reason = max(l.report.Watches.Reason, fmt.Sprintf(
@@ -232,7 +241,7 @@ const unknownRevision = uint64(math.MaxUint64)
 // newestRevision returns the store's revision according to a linearizable read, or unknownRevision.
 func (l *Load) newestRevision(ctx context.Context, c *client.Client) uint64 {
 	item, err := c.Get(ctx, []byte(probeKey))
-	l.checkError(&l.report.Watches.Findings, err)
+	l.noteError("watches", err)
 	if err != nil {
 		return unknownRevision
 	}
@@ -274,18 +283,21 @@ func (l *Load) Check(h *history.History) (Report, map[int]uint64) {
 	r.Leases.check(l.leases, &l.log, uptimeOf(l.probes))
 	r.Locks.check(l.holds, &l.log)
 
-	wasInterrupted := !l.final && !l.timedOut // which is then the better reason
+	endedEarly := !l.final && !l.timedOut // which is then the better reason
 	for _, g := range l.missedGoals() {
-		f := r.findingsOf(g)
-		f.requireEvidence(wasInterrupted, goalReasons[min(g, lockAcquired)])
+		f := r.findings()[goalTable[g.row()].check]
+		f.requireEvidence(endedEarly, goalTable[g.row()].reason)
 		f.Stalled = f.Stalled || l.timedOut
+	}
+	for _, f := range r.findings() {
+		f.requireEvidence(l.final || !l.interrupted, "the run was interrupted")
 	}
 	if len(l.log.gaps) == 0 || !l.o.Compactions {
 		r.Watches.requireEvidence(len(l.log.gaps) == 0,
 			"the watcher of all keys fell behind the store's history: lower --rate")
 		r.Watches.requireEvidence(r.Watches.Writes > 0, "no recorded write was watched")
 	}
-	for _, f := range []*Findings{&r.Watches.Findings, &r.Leases.Findings, &r.Locks.Findings} {
+	for _, f := range r.findings() {
 		f.requireEvidence(l.final, "the watcher of all keys did not reach the end of the run")
 		f.setVerdict()
 	}

@@ -1,13 +1,17 @@
 package coordination
 
 import (
+	"context"
+	"net"
 	"testing"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/stretchr/testify/require"
+	"google.golang.org/grpc"
 )
 
 func TestARunThatSawNothingDoesNotPass(t *testing.T) {
@@ -32,8 +36,8 @@ func TestEachKindOfCallMustSucceed(t *testing.T) {
 			l := completeLoad()
 			l.reached[g], l.timedOut = 0, timedOut
 			r, _ := l.Check(&history.History{})
-			want := Findings{Verdict: NotChecked, Reason: goalReasons[min(g, lockAcquired)], Stalled: timedOut}
-			require.Equal(t, want, *r.findingsOf(g))
+			want := Findings{Verdict: NotChecked, Reason: goalTable[g.row()].reason, Stalled: timedOut}
+			require.Equal(t, want, *r.findings()[goalTable[g.row()].check])
 		}
 	}
 }
@@ -44,7 +48,7 @@ func TestLeasesAreNotCheckedWithoutProbes(t *testing.T) {
 	l.leases = []lease{{ttl: time.Second, sent: time.Second, acked: time.Second, lastSeen: time.Hour}}
 	r, _ := l.Check(&history.History{})
 	require.Equal(t, NotChecked, r.Leases.Verdict)
-	require.Contains(t, r.Rows()[1].Detail, "; not checked: late expiries without a steady leader (1)")
+	require.Contains(t, r.Rows()[1].Detail, "; not judged: late expiries without a steady leader (1)")
 }
 
 func TestEachLockMustBeTakenAfterHealing(t *testing.T) {
@@ -68,13 +72,74 @@ func TestAGapIsExpectedOnlyWithCompactions(t *testing.T) {
 	}
 }
 
-func TestOnlyARefusalThatNoFaultExplainsFails(t *testing.T) {
-	for reason, fails := range map[client.Reason]bool{policy.ReasonInvalid: true, policy.ReasonTxnTooLarge: true,
-		policy.ReasonDiskFull: false, policy.ReasonNoLeader: false, policy.ReasonOverloaded: false} {
-		var f Findings
-		(&Load{working: t.Context()}).checkError(&f, &client.RefusedError{Reason: reason})
-		require.Equal(t, fails, len(f.Violations) == 1, reason)
-		require.Equal(t, !fails, f.Skipped["failed calls"] == 1, reason)
+func TestAFailedCallIsCountedUntilTheLoadStops(t *testing.T) {
+	var callers []string
+	working, stop := context.WithCancel(t.Context())
+	l := &Load{working: working}
+	l.o.OnError = func(caller string, _ error) { callers = append(callers, caller) }
+	l.noteError("locks", nil)
+	l.noteError("locks", &client.RefusedError{Reason: policy.ReasonInvalid})
+	stop()
+	l.noteError("locks", context.Canceled)
+	require.Equal(t, []string{"a client of locks"}, callers)
+	require.Equal(t, map[string]int{"failed calls": 1}, l.report.Locks.NotJudged)
+}
+
+func TestTheRowOfLeasesShowsUnwarnedHolders(t *testing.T) {
+	r := Report{Leases: Leases{Unwarned: 2}}
+	require.Contains(t, r.Rows()[1].Detail, "; 2 expired before Lease.Lost was closed")
+}
+
+// emptyStore answers reads like a store without writes.
+type emptyStore struct{ kvpb.UnimplementedKVServer }
+
+func (emptyStore) Get(context.Context, *kvpb.GetRequest) (*kvpb.GetResponse, error) {
+	return &kvpb.GetResponse{}, nil
+}
+
+// loadWithStalledWatch returns a load of an emptyStore, with one watch that never catches up.
+func loadWithStalledWatch(ctx context.Context, t *testing.T) *Load {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	server := grpc.NewServer()
+	kvpb.RegisterKVServer(server, emptyStore{})
+	go func() { _ = server.Serve(listener) }()
+	t.Cleanup(server.Stop)
+	c, err := client.New(client.Config{Addresses: []string{listener.Addr().String()}, Unary: true})
+	require.NoError(t, err)
+	_, err = c.Get(t.Context(), []byte(probeKey)) // connects
+	require.NoError(t, err)
+
+	l := completeLoad()
+	l.parent, l.clients, l.now = ctx, []*client.Client{c, c}, func() time.Duration { return 2 }
+	l.running, l.stopRunning = context.WithCancel(ctx)
+	l.working, l.stopWorking = context.WithCancel(l.running)
+	l.open = map[*watch]struct{}{{prefix: "k"}: {}}
+	l.workers.Go(func() { <-l.running.Done() })
+	return l
+}
+
+func TestAStalledWatchLeavesTheOtherChecksTheirVerdicts(t *testing.T) {
+	t.Parallel()
+	l := loadWithStalledWatch(t.Context(), t)
+	l.Finish(2 * time.Second)
+	r, _ := l.Check(&history.History{})
+	require.True(t, r.Watches.Stalled)
+	require.Contains(t, r.Watches.Reason, "is still at revision 0")
+	require.Equal(t, Passed, r.Leases.Verdict)
+	require.Equal(t, Passed, r.Locks.Verdict)
+}
+
+func TestAnInterruptionIsTheReason(t *testing.T) {
+	t.Parallel()
+	ctx, interrupt := context.WithCancel(t.Context())
+	l := loadWithStalledWatch(ctx, t)
+	l.reached[leaseExpired] = 0
+	interrupt()
+	l.Finish(time.Hour)
+	r, _ := l.Check(&history.History{})
+	for _, row := range r.Rows() {
+		require.Equal(t, Findings{Verdict: NotChecked, Reason: "the run was interrupted"}, row.Findings, row.Name)
 	}
 }
 

@@ -66,7 +66,7 @@ func (l *Load) runLockHolder(r *round, c *client.Client) {
 		writes = staleWritesMax
 	}
 	if err != nil {
-		l.checkError(findings, err)
+		l.noteError("locks", err)
 		if ctx.Err() == nil && !isPermanent(err) { // see recipes.Lock
 			l.withLock(func() { findings.addViolation(fmt.Errorf("a client gave up waiting for %s: %w", h.lock, err)) })
 		}
@@ -86,7 +86,7 @@ func (l *Load) runLockHolder(r *round, c *client.Client) {
 		result, err := c.Txn().If(held.Holds()).
 			Then(client.OpPut([]byte(h.lock+guardedSuffix), []byte(w.value))).Commit(ctx)
 		w.answered = l.now()
-		l.checkError(findings, err)
+		l.noteError("locks", err)
 		switch {
 		case errors.Is(err, client.ErrRefused):
 			w.outcome = history.Refused
@@ -108,7 +108,7 @@ func (l *Load) runLockHolder(r *round, c *client.Client) {
 	}
 	if !stalls && l.running.Err() == nil {
 		sample()
-		l.checkError(findings, held.Release()) // if this fails, the lock expires
+		l.noteError("locks", held.Release()) // if this fails, the lock expires
 		if held.Err() == nil {
 			l.withLock(func() { findings.addViolation(fmt.Errorf("%v relies on it after Release", &h)) })
 		}
@@ -140,7 +140,7 @@ func (r *Locks) check(holds []lockHold, log *changeLog) {
 		}
 		r.addViolation(h.verify(log))
 		if h.lost > 0 {
-			r.skip("locks lost despite keep-alives")
+			r.countNotJudged("locks lost despite keep-alives")
 		}
 	}
 }

@@ -2,8 +2,6 @@ package coordination
 
 import (
 	"errors"
-	"fmt"
-	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
@@ -21,27 +19,29 @@ const (
 	leaseRenewed
 	leaseKeptAlive
 	leaseRevoked
-	leaseLostSignaled
 	leaderProbed
 	fenceAccepted
 	lockAcquired // one goal for each lock
 	goals        = lockAcquired + locks
 )
 
-// goalReasons has, for each goal, the reason of the verdict if a run has not reached it.
-var goalReasons = [...]string{
-	watchFromNow:      "no node served a watch of a prefix from the current revision",
-	watchFromPast:     "no node served a watch of a prefix from a past revision",
-	watchFromFuture:   "no node served a watch of a prefix from a future revision",
-	leaseExpired:      "no lease expired",
-	leaseRenewed:      "no keep-alive succeeded",
-	leaseKeptAlive:    "automatic keep-alives kept no lease beyond its TTL after healing",
-	leaseRevoked:      "no lease was revoked",
-	leaseLostSignaled: "no holder was warned by Lease.Lost before its lease expired",
-	leaderProbed:      "no probe showed a leader serving, so a late expiry would not be noticed",
-	fenceAccepted:     "no holder of a lock wrote",
-	lockAcquired:      "a lock could not be taken after healing: it is stuck, or the machine is too busy",
+// goalTable has, for each goal, the check that needs it, and the reason of that check's verdict if
+// a run has not reached it.
+var goalTable = [...]struct{ check, reason string }{
+	watchFromNow:    {"watches", "no node served a watch of a prefix from the current revision"},
+	watchFromPast:   {"watches", "no node served a watch of a prefix from a past revision"},
+	watchFromFuture: {"watches", "no node served a watch of a prefix from a future revision"},
+	leaseExpired:    {"leases", "no lease expired after Lease.Lost had warned its holder"},
+	leaseRenewed:    {"leases", "no keep-alive succeeded"},
+	leaseKeptAlive:  {"leases", "automatic keep-alives kept no lease beyond its TTL after healing"},
+	leaseRevoked:    {"leases", "no lease was revoked"},
+	leaderProbed:    {"leases", "no probe showed a leader serving, so a late expiry would not be noticed"},
+	fenceAccepted:   {"locks", "no holder of a lock wrote"},
+	lockAcquired:    {"locks", "a lock could not be taken after healing: it is stuck, or the machine is too busy"},
 }
+
+// row returns the goal's index in goalTable, where all locks share a row.
+func (g goal) row() goal { return min(g, lockAcquired) }
 
 // reach records that g has succeeded now.
 func (l *Load) reach(g goal) { l.withLock(func() { l.reached[g] = l.now() }) }
@@ -50,24 +50,20 @@ func (l *Load) reach(g goal) { l.withLock(func() { l.reached[g] = l.now() }) }
 // be reached after the healing. The caller holds l.mu, or the load has stopped.
 func (l *Load) missedGoals() (missed []goal) {
 	for g := range goals {
-		afterHealing := g == leaseKeptAlive || g >= lockAcquired
+		afterHealing := g == leaseKeptAlive || g.row() == lockAcquired
 		isMissed := l.reached[g] == 0 || (afterHealing && l.reached[g] <= l.healed)
-		if isMissed && (g <= watchFromFuture || !l.o.EtcdAPI) {
+		if isMissed && (goalTable[g.row()].check == "watches" || !l.o.EtcdAPI) {
 			missed = append(missed, g)
 		}
 	}
 	return missed
 }
 
-// findingsOf returns the result of the check that needs the goal g.
-func (r *Report) findingsOf(g goal) *Findings {
-	switch {
-	case g <= watchFromFuture:
-		return &r.Watches.Findings
-	case g <= leaderProbed:
-		return &r.Leases.Findings
+// findings returns the results of the checks, by name.
+func (r *Report) findings() map[string]*Findings {
+	return map[string]*Findings{
+		"watches": &r.Watches.Findings, "leases": &r.Leases.Findings, "locks": &r.Locks.Findings,
 	}
-	return &r.Locks.Findings
 }
 
 // isPermanent reports whether a call was refused for a reason that no retry on any node can fix.
@@ -76,28 +72,14 @@ func isPermanent(err error) bool {
 	return errors.As(err, &refused) && refused.Cause == nil && refused.Reason.Next() == policy.Stop
 }
 
-// explainedReasons are the permanent refusals that a valid call may get. A fault, a limit or a node
-// of an earlier release causes them, or another check verifies them.
-var explainedReasons = []client.Reason{
-	policy.ReasonDataFull, policy.ReasonDiskFull, policy.ReasonLeasesFull, policy.ReasonOtherCluster,
-	policy.ReasonMembersBehind, policy.ReasonLeaseNotFound, policy.ReasonCompacted,
-}
-
-// IsUnexplained reports whether err, the error of a valid call of the Go client, is a refusal that
-// no fault can explain. A refusal that the client itself makes says nothing about the store.
-func IsUnexplained(err error) bool {
-	refused, _ := errors.AsType[*client.RefusedError](err)
-	return isPermanent(err) && refused.Reason.InAPI() && !slices.Contains(explainedReasons, refused.Reason)
-}
-
-// checkError records a violation in f if err is a refusal of a valid call that no fault explains.
-// Any other error counts as not checked, unless the load is stopping.
-func (l *Load) checkError(f *Findings, err error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if IsUnexplained(err) {
-		f.addViolation(fmt.Errorf("a valid call failed: %w", err))
-	} else if err != nil && l.working.Err() == nil {
-		f.skip("failed calls")
+// noteError counts a failed call of the named check as not judged, and passes it to
+// Options.OnError. It ignores the errors of a load that is stopping.
+func (l *Load) noteError(check string, err error) {
+	if err == nil || l.working.Err() != nil {
+		return
+	}
+	l.withLock(func() { l.report.findings()[check].countNotJudged("failed calls") })
+	if l.o.OnError != nil {
+		l.o.OnError("a client of "+check, err)
 	}
 }

@@ -30,8 +30,8 @@ type Findings struct {
 	// cluster, for its entire timeout. In real time a busy machine can cause that. In virtual time
 	// it is a fault of the store.
 	Stalled bool `json:"stalled,omitempty"`
-	// Skipped counts what the check could not verify, by kind. It does not affect the verdict.
-	Skipped map[string]int `json:"not_checked,omitempty"`
+	// NotJudged counts what the check could not verify, by kind. It does not affect the verdict.
+	NotJudged map[string]int `json:"not_judged,omitempty"`
 }
 
 // The values of Findings.Verdict.
@@ -100,11 +100,14 @@ func (r *Report) Rows() []Row {
 		{r.Locks.Findings, "locks", fmt.Sprintf("%s acquired; the fence accepted %s writes and rejected %s",
 			n(r.Locks.Acquired), n(r.Locks.Accepted), n(r.Locks.Rejected))},
 	}
+	if r.Leases.Unwarned > 0 {
+		rows[1].Detail += fmt.Sprintf("; %s expired before Lease.Lost was closed", n(r.Leases.Unwarned))
+	}
 	for i := range rows {
 		rows[i].Detail = cmp.Or(rows[i].Reason, rows[i].Detail)
-		separator := "; not checked: "
-		for _, what := range slices.Sorted(maps.Keys(rows[i].Skipped)) {
-			rows[i].Detail += fmt.Sprintf("%s%s (%s)", separator, what, n(rows[i].Skipped[what]))
+		separator := "; not judged: "
+		for _, what := range slices.Sorted(maps.Keys(rows[i].NotJudged)) {
+			rows[i].Detail += fmt.Sprintf("%s%s (%s)", separator, what, n(rows[i].NotJudged[what]))
 			separator = ", "
 		}
 	}
@@ -127,12 +130,12 @@ func (f *Findings) requireEvidence(shown bool, otherwise string) {
 	}
 }
 
-// skip counts one thing that the check could not verify.
-func (f *Findings) skip(what string) {
-	if f.Skipped == nil {
-		f.Skipped = map[string]int{}
+// countNotJudged counts one thing that the check could not verify.
+func (f *Findings) countNotJudged(what string) {
+	if f.NotJudged == nil {
+		f.NotJudged = map[string]int{}
 	}
-	f.Skipped[what]++
+	f.NotJudged[what]++
 }
 
 func (f *Findings) setVerdict() {

@@ -61,7 +61,7 @@ func (l *Load) recordWatch(c *client.Client, batches iter.Seq2[client.WatchBatch
 				return err
 			}
 			l.log.skipTo(oldest)
-			l.withLock(func() { l.report.Watches.skip("gaps in the watch of all keys") })
+			l.withLock(func() { l.report.Watches.countNotJudged("gaps in the watch of all keys") })
 		case established || isPermanent(err):
 			return fmt.Errorf("ended after revision %d: %w", l.log.revision(), err)
 		}
@@ -70,7 +70,7 @@ func (l *Load) recordWatch(c *client.Client, batches iter.Seq2[client.WatchBatch
 }
 
 // readFloor returns an upper bound on the oldest readable revision, according to linearizable
-// reads. If they fail, it counts the compaction as not checked, and returns unknownRevision.
+// reads. If they fail, it counts the compaction as not judged, and returns unknownRevision.
 func (l *Load) readFloor(c *client.Client) uint64 {
 	_, err := c.Range(l.running, []byte(probeKey), client.AtRevision(1))
 	refused, _ := errors.AsType[*client.RefusedError](err)
@@ -80,7 +80,7 @@ func (l *Load) readFloor(c *client.Client) uint64 {
 	case errors.Is(err, client.ErrCompacted):
 		return min(refused.OldestRevision, l.newestRevision(l.running, c))
 	}
-	l.withLock(func() { l.report.Watches.skip("claims of a compaction") })
+	l.withLock(func() { l.report.Watches.countNotJudged("claims of a compaction") })
 	return unknownRevision
 }
 
@@ -114,8 +114,8 @@ func (w *watch) String() string {
 	return fmt.Sprintf("a watcher of %q from revision %d", w.prefix, w.since)
 }
 
-// randomWatch returns a watch with the start that kind names.
-func (l *Load) randomWatch(r *round, kind goal) *watch {
+// randomWatch returns a watch that, if it is served, reaches the goal g.
+func (l *Load) randomWatch(r *round, g goal) *watch {
 	w := &watch{
 		prefix: pick(r, "hot-", "hot-00", "key-", "key-001", "pair-", ownPrefix), previous: r.Below(2) == 0,
 		known: l.log.revision(),
@@ -123,7 +123,7 @@ func (l *Load) randomWatch(r *round, kind goal) *watch {
 	if r.worker >= watchers/2 && r.Below(4) == 0 { // the other workers ensure the goals
 		w.prefix = ""
 	}
-	switch kind {
+	switch g {
 	case watchFromPast:
 		w.since = w.known + 1 - min(w.known, uint64(1+r.Below(pick(r, 10, pastRevisionsMax))))
 	case watchFromFuture:
@@ -157,9 +157,9 @@ func (w *watch) matches(e event) bool {
 
 // runWatch runs a random watch for a random time, and verifies its events.
 func (l *Load) runWatch(r *round, c *client.Client) {
-	kind := goal(r.worker) % (watchFromFuture + 1)
-	w, length := l.randomWatch(r, kind), r.duration(time.Second, watchTimeMax)
-	if kind == watchFromPast && w.known == 0 {
+	g := [...]goal{watchFromNow, watchFromPast, watchFromFuture}[r.worker%3]
+	w, length := l.randomWatch(r, g), r.duration(time.Second, watchTimeMax)
+	if g == watchFromPast && w.known == 0 {
 		return
 	}
 	l.withLock(func() { l.open[w] = struct{}{} })
@@ -192,9 +192,9 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 			break
 		}
 		if len(w.batches) == 0 && w.prefix != "" {
-			l.reach(kind)
+			l.reach(g)
 		}
-		if len(w.batches) == 0 && kind == watchFromNow {
+		if len(w.batches) == 0 && g == watchFromNow {
 			w.newest = l.newestRevision(l.running, c)
 		}
 		w.batches = append(w.batches, b)
@@ -207,13 +207,13 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 		w.floor = l.readFloor(c)
 	}
 	if len(w.batches) == 0 && !isPermanent(ended) {
-		l.withLock(func() { counts.skip("watches that no node served") })
+		l.withLock(func() { counts.countNotJudged("watches that no node served") })
 		return
 	}
 
 	reached := w.reached.Load()
 	if reached >= w.since && !pollUntil(l.running, func() bool { return l.log.revision() >= reached }) {
-		l.withLock(func() { counts.skip("watches ahead of the watch of all keys") })
+		l.withLock(func() { counts.countNotJudged("watches ahead of the watch of all keys") })
 		return
 	}
 	err := w.verify(&l.log, ended)
@@ -234,7 +234,10 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 // order. log must cover all revisions that the watch reached. ended is the error with which the
 // watch failed, if any; a failure without a legitimate cause is an error too.
 func (w *watch) verify(log *changeLog, ended error) error {
-	complete := max(w.since, 1) - 1
+	complete := w.since - 1
+	if w.since == 0 { // it needs no revision that existed before it was opened
+		complete = w.known
+	}
 	if w.since == 0 && len(w.batches) > 0 {
 		first := w.batches[0]
 		if complete = first.revision; len(first.events) > 0 {

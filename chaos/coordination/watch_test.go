@@ -68,6 +68,8 @@ func TestAWatcherMustDeliverItsPartOfTheLog(t *testing.T) {
 		"wrong previous":     {4, []batch{upTo(4, event{key: "k1", revision: 4})}, nil, "previous value"},
 		"now is in the past": {0, []batch{upTo(1)}, nil, "began in the past"},
 		"falsely compacted":  {3, nil, oldest(1), "ended after revision 2"},
+		"now is compacted":   {0, nil, oldest(2), "ended after revision 2"},
+		"now is overtaken":   {0, nil, oldest(3), ""},
 		"skips its start":    {0, []batch{upTo(4)}, nil, "a later read found the store at 3"},
 		"beyond the floor":   {1, nil, oldest(1000), "no compaction beyond 3"},
 		"gives up":           {1, []batch{upTo(1, a)}, errors.New("broken"), "broken"},

@@ -54,7 +54,7 @@ func TestThePageTellsWhatHappened(t *testing.T) {
 	r.Failures = []string{"key <k> was lost"}
 	text := renderHTML(t, r)
 	for _, want := range []string{"Failed", "key &lt;k&gt; was lost", "crash leader", "321ms", "not run: no disk",
-		"n2 leads", "2s without an acknowledged write", "1,234", "seed 17", "2 faults injected, 1 skipped.",
+		"n2 leads", "2s without an acknowledged write", "1,234", "seed 17", "2 faults injected, 1 not run.",
 		"lockstep on etcd-raft, revisions, conditional writes, stale reads, exactly-once writes", "node-1.log",
 		"&lt;script&gt;alert(1)", "lockstep chaos --plan &lt;p&gt;"} {
 		require.Contains(t, text, want)

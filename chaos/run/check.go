@@ -176,20 +176,24 @@ func (r *run) conclude() {
 	case r.o.RecoveryMax > 0 && len(res.Faults) > 0 && res.WorstRecovery() == 0:
 		r.unchecked("no recovery was measured, so its limit was not tested")
 	}
-	for _, group := range []map[string]workload.Counts{res.Load.ByKind, res.Load.ByWay} {
-		for _, name := range slices.Sorted(maps.Keys(group)) {
-			if c := group[name]; c.Acknowledged() == 0 && c.All() >= attemptsMin {
-				r.unchecked("none of %s operations of the kind or protocol %q succeeded",
-					human.Thousands(c.All()), name)
-			}
-		}
-	}
+	r.requireSuccess("of the kind", res.Load.ByKind)
+	r.requireSuccess("over the protocol", res.Load.ByWay)
 	if res.History.Origin.Torn {
 		r.unchecked("the history is cut short")
 	}
 	wasInjected := func(i *faults.Injected) bool { return i.NotRun == "" }
 	if len(r.o.Plan.Faults) > 0 && !slices.ContainsFunc(res.Faults, wasInjected) {
 		r.unchecked("none of the %d faults was injected", len(r.o.Plan.Faults))
+	}
+}
+
+// requireSuccess marks the run as inconclusive for each group of operations that all failed.
+func (r *run) requireSuccess(what string, groups map[string]workload.Counts) {
+	for _, name := range slices.Sorted(maps.Keys(groups)) {
+		if c := groups[name]; c.Acknowledged() == 0 && c.All() >= attemptsMin {
+			r.unchecked("none of %s operations %s %q succeeded; the last error: %v",
+				human.Thousands(c.All()), what, name, r.load.LastError(name))
+		}
 	}
 }
 

@@ -62,8 +62,11 @@ func TestEachKindOfOperationMustSucceed(t *testing.T) {
 	res.Load.ByKind = map[string]workload.Counts{
 		"range": {Refused: attemptsMin}, "rare": {Unknown: attemptsMin - 1}, "swap": {ConditionFailed: 1, Refused: 99},
 	}
-	(&run{o: Options{Plan: &faults.Plan{}}, result: res}).conclude()
-	require.Equal(t, []string{`none of 20 operations of the kind or protocol "range" succeeded`}, res.Unchecked)
+	res.Load.ByWay = map[string]workload.Counts{"http": {Unknown: attemptsMin}}
+	(&run{o: Options{Plan: &faults.Plan{}}, result: res, load: &workload.Load{}}).conclude()
+	require.Len(t, res.Unchecked, 2)
+	require.Contains(t, res.Unchecked[0], `none of 20 operations of the kind "range" succeeded; the last error`)
+	require.Contains(t, res.Unchecked[1], `over the protocol "http"`)
 }
 
 func TestCoverageComparesWithWhatWasRequested(t *testing.T) {
@@ -72,9 +75,9 @@ func TestCoverageComparesWithWhatWasRequested(t *testing.T) {
 		Faults: []*faults.Injected{{}, {NotRun: "needs root"}}, CPUWait: 0.2,
 	}
 	r.Load.Total.Done = 2400
-	require.Equal(t, "1,200 of 5,000 requested operations/s; 1 fault injected, 2 skipped", r.Coverage().String())
+	require.Equal(t, "1,200 of 5,000 requested operations/s; 1 fault injected, 2 not run", r.Coverage().String())
 	r.CPUWait = 0.8
-	require.Contains(t, r.Coverage().String(), "; busy machine: chaos waited for a CPU 80% of the time")
+	require.Contains(t, r.Coverage().String(), "; busy machine")
 }
 
 func TestAHistoryThatShowsSomethingPasses(t *testing.T) {

@@ -14,7 +14,7 @@ func (r *run) startCoordination(ctx context.Context) (err error) {
 	case !r.o.Driver.Claims().Coordination || r.cluster.Foreign():
 		r.result.Coordination = coordination.Skipped("they need Lockstep nodes that this run starts")
 	default:
-		o := coordination.Options{Seed: r.o.Plan.Seed, EtcdAPI: r.o.Driver.Claims().EtcdAPI}
+		o := coordination.Options{Seed: r.o.Plan.Seed, EtcdAPI: r.o.Driver.Claims().EtcdAPI, OnError: r.checkRefusal}
 		for _, a := range r.cluster.Addresses() {
 			o.Addresses = append(o.Addresses, a.GRPC)
 			o.TLS, o.Token = a.TLS, a.Token

@@ -17,10 +17,10 @@ type Coverage struct {
 	// Rate is the number of acknowledged operations per second, including the time of the faults.
 	Rate          int `json:"rate"`
 	RequestedRate int `json:"requested_rate"`
-	// FaultsSkipped counts the faults that this machine or store does not support, or that an
+	// FaultsNotRun counts the faults that this machine or store does not support, or that an
 	// interruption has prevented.
 	FaultsInjected int `json:"faults_injected"`
-	FaultsSkipped  int `json:"faults_skipped"`
+	FaultsNotRun   int `json:"faults_not_run"`
 	// CPUWait is Result.CPUWait, and Busy is true if that is above one half.
 	CPUWait float64 `json:"cpu_wait"`
 	Busy    bool    `json:"busy_machine"`
@@ -35,16 +35,16 @@ func (r *Result) Coverage() Coverage {
 	for _, k := range r.Kinds() {
 		c.FaultsInjected += k.Injected
 	}
-	c.FaultsSkipped = max(len(r.Faults), len(r.Options.Plan.Faults)) - c.FaultsInjected
+	c.FaultsNotRun = max(len(r.Faults), len(r.Options.Plan.Faults)) - c.FaultsInjected
 	return c
 }
 
 // String returns the coverage as one line.
 func (c Coverage) String() string {
-	text := fmt.Sprintf("%s of %s requested operations/s; %s injected, %d skipped", human.Thousands(c.Rate),
-		human.Thousands(c.RequestedRate), human.Count(c.FaultsInjected, "fault"), c.FaultsSkipped)
+	text := fmt.Sprintf("%s of %s requested operations/s; %s injected, %d not run", human.Thousands(c.Rate),
+		human.Thousands(c.RequestedRate), human.Count(c.FaultsInjected, "fault"), c.FaultsNotRun)
 	if c.Busy {
-		text += fmt.Sprintf("; busy machine: chaos waited for a CPU %.0f%% of the time", 100*c.CPUWait)
+		text += "; busy machine"
 	}
 	return text
 }

@@ -163,6 +163,7 @@ type run struct {
 
 	coordination *coordination.Load // nil if that workload is skipped
 	healErr      error              // set if the harness could not heal a fault
+	refusals     sync.Map           // the values of client.Reason that checkRefusal has reported
 
 	mu     sync.Mutex
 	phase  string
@@ -276,9 +277,14 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 		return err
 	}
 	r.setPhase("waiting for the clients")
-	r.load, err = workload.StartContext(ctx, workload.Options{Driver: r.o.Driver, Addresses: r.cluster.Addresses(),
+	o := workload.Options{Driver: r.o.Driver, Addresses: r.cluster.Addresses(),
 		Recorder: r.recorder, Timeline: r.timeline, Seed: r.o.Plan.Seed, Clients: r.o.Clients, Rate: r.o.Rate,
-		Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.keyPrefix(), OpenWay: r.o.OpenWay})
+		Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.keyPrefix(), OpenWay: r.o.OpenWay}
+	// The limits of other clusters, and the simulator's large values, can make a call invalid.
+	if !simulated && !r.cluster.Foreign() {
+		o.OnError = r.checkRefusal
+	}
+	r.load, err = workload.StartContext(ctx, o)
 	if err != nil {
 		cancelCoordination()
 		r.finishCoordination()
@@ -310,10 +316,6 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	r.result.Load, r.result.Timings = r.timeline.Summary(), r.load.Timings()
 	if !simulated {
 		r.result.CPUWait = measureCPUWait()
-	}
-	// The limits of other clusters, and the simulator's large values, can make a call invalid.
-	if err := r.load.Unexplained(); err != nil && !simulated && !r.cluster.Foreign() {
-		r.fail("a valid call failed: %v", err)
 	}
 	if !healed {
 		cancelCoordination()

@@ -10,7 +10,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstepdb/lockstep/chaos/coordination"
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability"
@@ -53,6 +52,9 @@ type Options struct {
 	// OpenWay, unless empty, selects the open model, with clients of this protocol: operations are
 	// sent at Rate however long earlier ones take, and Clients is ignored. See Load.Timings.
 	OpenWay string
+	// OnError, if set, is called with the error of each operation, except stale reads, which a node
+	// that lags may refuse.
+	OnError func(caller string, err error)
 }
 
 // Load is a running workload.
@@ -64,11 +66,11 @@ type Load struct {
 	working     sync.WaitGroup
 	stored      atomic.Bool
 
-	mu          sync.Mutex
-	keys        map[string]struct{} // the keys on which a write was attempted
-	firstError  error               // the error that Trouble returns
-	unexplained error               // the error that Unexplained returns
-	timings     []Timing
+	mu         sync.Mutex
+	keys       map[string]struct{} // the keys on which a write was attempted
+	firstError error               // the error that Trouble returns
+	lastErrors map[string]error    // by kind of operation and by protocol
+	timings    []Timing
 }
 
 // connection is a driver.Client that several workers share. Load.Die replaces it, to simulate a
@@ -88,7 +90,7 @@ func Start(o Options) (*Load, error) { return StartContext(context.Background(),
 // StartContext is like Start, but stops waiting for the clients when ctx is done. The timeline
 // restarts when all clients are ready, so that their start-up is not charged to the store.
 func StartContext(ctx context.Context, o Options) (*Load, error) {
-	l := &Load{o: o, keys: map[string]struct{}{}}
+	l := &Load{o: o, keys: map[string]struct{}{}, lastErrors: map[string]error{}}
 	l.ctx, l.cancel = context.WithCancel(context.Background())
 	ways := o.Driver.Ways()
 	count := max(len(ways), (o.Clients+workersPerConnection-1)/workersPerConnection)
@@ -203,12 +205,13 @@ func (l *Load) trackKey(key string) {
 
 // recordError keeps the first error, but prefers one that wraps driver.ErrBroken. The verdict
 // depends only on outcomes; the error serves to explain a run in which no write succeeded.
-func (l *Load) recordError(err error) {
+func (l *Load) recordError(err error, kind, way string) {
 	if err == nil {
 		return
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.lastErrors[kind], l.lastErrors[way] = err, err
 	if l.firstError == nil || errors.Is(err, driver.ErrBroken) && !errors.Is(l.firstError, driver.ErrBroken) {
 		l.firstError = err
 	}
@@ -222,9 +225,8 @@ func (l *Load) Trouble() error {
 	return l.firstError
 }
 
-// Unexplained returns a refusal of the Go client that no fault can explain, or nil. Call it after
-// Stop.
-func (l *Load) Unexplained() error { return l.unexplained }
+// LastError returns the last error of a kind of operation or of a protocol. Call it after Stop.
+func (l *Load) LastError(name string) error { return l.lastErrors[name] }
 
 // worker is one logical client of the history. It has one outstanding operation at a time.
 type worker struct {
@@ -301,11 +303,9 @@ func (l *Load) do(c *connection, label string, o operation, timeout time.Duratio
 		do = client.(driver.Transactor).Transact
 	}
 	r, err := do(ctx, o.Operation, o.at)
-	l.recordError(err)
-	if !o.Stale && coordination.IsUnexplained(err) { // a node that lags may refuse a stale read
-		l.mu.Lock()
-		l.unexplained = err
-		l.mu.Unlock()
+	l.recordError(err, o.kind, label)
+	if err != nil && !o.Stale && l.o.OnError != nil {
+		l.o.OnError(fmt.Sprintf("client %s-%d (%s %s)", label, o.Client, o.kind, history.Text(o.Key)), err)
 	}
 	_ = l.o.Recorder.Return(call, r) // the recorder's error is sticky, and fails the run later
 	l.o.Timeline.observe(o.kind, label, o.Writes(), r.Outcome, time.Since(began))

@@ -27,23 +27,24 @@ func (s refusingStore) Do(context.Context, history.Operation, int) (history.Oper
 	return history.Operation{Outcome: history.Refused}, &client.RefusedError{Reason: s.reason}
 }
 
-func TestOnlyARefusalThatNoFaultExplainsIsKept(t *testing.T) {
-	for reason, isKept := range map[client.Reason]bool{
-		policy.ReasonInvalid: true, policy.ReasonNoLeader: false, policy.ReasonDiskFull: false,
-		policy.ReasonClosed: false, policy.ReasonTooMany: false, policy.ReasonUnsupported: false,
-	} {
-		synctest.Test(t, func(t *testing.T) {
-			recorder, err := linearizability.NewRecorder(io.Discard, linearizability.RecorderOptions{})
-			require.NoError(t, err)
-			l, err := Start(Options{
-				Driver: refusingStore{reason: reason}, Addresses: make([]driver.Addresses, 1), Recorder: recorder,
-				Timeline: NewTimeline(), Clients: 1, Rate: 10, Hot: 1, Spread: 1,
-			})
-			require.NoError(t, err)
-			time.Sleep(time.Second)
-			l.Stop()
-			require.NoError(t, recorder.Close())
-			require.Equal(t, isKept, l.Unexplained() != nil, reason)
+func TestAnErrorIsReportedWithItsClient(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		recorder, err := linearizability.NewRecorder(io.Discard, linearizability.RecorderOptions{})
+		require.NoError(t, err)
+		var callers []string
+		store := refusingStore{reason: policy.ReasonInvalid}
+		l, err := Start(Options{
+			Driver: store, Addresses: make([]driver.Addresses, 1), Recorder: recorder,
+			Timeline: NewTimeline(), Clients: 1, Rate: 10, Hot: 1, Spread: 1,
+			OnError: func(caller string, _ error) { callers = append(callers, caller) },
 		})
-	}
+		require.NoError(t, err)
+		time.Sleep(time.Second)
+		l.Stop()
+		require.NoError(t, recorder.Close())
+		require.NotEmpty(t, callers)
+		require.Regexp(t, `^client \w+-1 \(.+ (hot|key)-0+\)$`, callers[0])
+		require.ErrorIs(t, l.LastError(store.Ways()[0]), client.ErrRefused)
+		require.ErrorIs(t, l.LastError("put"), client.ErrRefused)
+	})
 }

@@ -49,8 +49,9 @@ With --driver kv-http, --claims declares further guarantees of the store, which 
   created     a PUT gets 201 if the key is new, and 200 if it existed
   refusals    a request that gets 503 had no effect and never will
 
-Exit codes: 0 every check passed; 1 one failed; 2 nothing was proved (the history is empty, incomplete or undecided, or the run lacked
-a fault, an acknowledged write, concurrent operations, an expired lease or a write under a lock); 3 a recovery exceeded --recovery-max.`,
+Exit codes: 0 every check passed; 1 one failed; 2 nothing was proved (the history is empty, incomplete or undecided; the run lacked
+a fault or concurrent operations; a kind of call never succeeded; a watch did not catch up; a lock could not be taken after the healing;
+or the machine ran out of disk space or memory); 3 a recovery exceeded --recovery-max.`,
 		Example: `  lockstep chaos
   lockstep chaos --for 30m --nodes 5 --seed 7
   lockstep chaos --faults kill,pause,partition

@@ -176,7 +176,7 @@ func addCoordination(r *coordination.Report, out *outcome.Outcome) {
 		if row.Stalled && row.Reason != "" {
 			out.Failures = append(out.Failures, row.Name+": "+row.Reason)
 		}
-		for what, count := range row.Skipped {
+		for what, count := range row.NotJudged {
 			out.Skipped[what] += count
 		}
 	}

@@ -1,0 +1,47 @@
+package run
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+// checkRefusal judges the error of a valid call of the Go client. A permanent refusal by a node
+// needs a cause in the plan. Only the first refusal for each reason is reported.
+func (r *run) checkRefusal(caller string, err error) {
+	refused, ok := errors.AsType[*client.RefusedError](err)
+	if !ok || refused.Cause != nil || !refused.Reason.InAPI() || refused.Reason.Next() != policy.Stop {
+		return
+	}
+	explains := func(f faults.Fault) bool { return canCause(f.Do, refused.Reason) }
+	if slices.ContainsFunc(r.o.Plan.Faults, explains) {
+		return
+	}
+	if _, isReported := r.refusals.LoadOrStore(refused.Reason, true); isReported {
+		return
+	}
+	report := r.fail
+	switch refused.Reason {
+	case policy.ReasonDiskFull, policy.ReasonDataFull, policy.ReasonMembersBehind:
+		report = r.unchecked // the machine itself may lack disk space or memory, or be slow
+	}
+	report("refusals: at %.3f s, no fault explains the error of %s: %v",
+		time.Since(r.result.Began).Seconds(), caller, err)
+}
+
+// canCause reports whether a kind of fault can make a correct store refuse a valid call.
+func canCause(k plan.Kind, reason client.Reason) bool {
+	switch reason {
+	case policy.ReasonDiskFull:
+		return k == plan.DiskError || k == plan.DiskFull || k == plan.DiskLow
+	case policy.ReasonOtherCluster: // a node that has lost its data may found a new cluster
+		return slices.Contains([]plan.Kind{faults.Wipe, faults.Rot, faults.SwapDirectory, plan.DamageFile}, k)
+	}
+	// A member counts as behind until it has reported its version, which any fault can delay.
+	return reason == policy.ReasonMembersBehind
+}
