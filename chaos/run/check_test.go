@@ -72,7 +72,7 @@ func TestEachKindOfOperationMustSucceed(t *testing.T) {
 func TestCoverageComparesWithWhatWasRequested(t *testing.T) {
 	r := &Result{
 		Options: Options{Rate: 5000, Plan: &faults.Plan{Faults: make([]faults.Fault, 3)}}, Length: 2 * time.Second,
-		Faults: []*faults.Injected{{}, {NotRun: "needs root"}}, CPUWait: 0.2,
+		Faults: []*faults.Injected{{}, {NotRun: "needs root"}}, CPUWait: 0.67,
 	}
 	r.Load.Total.Done = 2400
 	require.Equal(t, "1,200 of 5,000 requested operations/s; 1 fault injected, 2 not run", r.Coverage().String())

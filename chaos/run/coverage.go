@@ -9,8 +9,9 @@ import (
 )
 
 // busyCPUWait is the Coverage.CPUWait from which the machine counts as busy: the harness waits for
-// a CPU longer than it runs.
-const busyCPUWait = 0.5
+// a CPU three times as long as it runs. On two cores, its own nodes can make it wait longer than it
+// runs.
+const busyCPUWait = 0.75
 
 // Coverage says how much of what was requested a run has tested. It does not affect the verdict.
 type Coverage struct {
@@ -21,7 +22,7 @@ type Coverage struct {
 	// interruption has prevented.
 	FaultsInjected int `json:"faults_injected"`
 	FaultsNotRun   int `json:"faults_not_run"`
-	// CPUWait is Result.CPUWait, and Busy is true if that is above one half.
+	// CPUWait is Result.CPUWait, and Busy is true if that is above three quarters.
 	CPUWait float64 `json:"cpu_wait"`
 	Busy    bool    `json:"busy_machine"`
 }
