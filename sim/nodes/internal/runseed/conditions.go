@@ -70,9 +70,9 @@ func (s *setup) drawKnobs(r *rand.Rand) {
 	}
 }
 
-// hasSmallLimits reports whether a healthy cluster may refuse well-behaved clients.
-func (s *setup) hasSmallLimits() bool {
-	return s.tight || s.knobs.ForwardCalls != 0 || s.knobs.ForwardBytes != 0 || s.knobs.AcceptedCalls != 0
+// hasSmallQueues reports whether a healthy cluster may refuse forwarded writes.
+func (s *setup) hasSmallQueues() bool {
+	return s.knobs.ForwardCalls != 0 || s.knobs.ForwardBytes != 0 || s.knobs.AcceptedCalls != 0
 }
 
 // knobsOfProcess returns the caller's knobs. Every fourth process has only the shared ones, since

@@ -55,8 +55,8 @@ func newSimulation(s *setup) (*simulation, error) {
 	}
 	sim.clients = workloads.New(workloads.Cluster{
 		Network: sim.Network, Nodes: places, Config: s.config, Security: security, Logf: log.printf,
-		Seed: s.seed, Status: sim.status, MarkFailure: log.markFailure, SmallLimits: s.hasSmallLimits(),
-		Revisions: sim.revisions,
+		Seed: s.seed, Status: sim.status, MarkFailure: log.markFailure, Revisions: sim.revisions,
+		SmallLimits: s.tight, SmallQueues: s.hasSmallQueues(),
 	}, s.workloads)
 	log.printf("%v; workloads %v", s, s.workloads)
 	if s.has("knobs") {

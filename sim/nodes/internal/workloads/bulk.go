@@ -71,12 +71,16 @@ func (c *Clients) listBulk(ctx context.Context, kv kvClient, way string) {
 	o.Stale = pick(false, true)
 	call, cancel := c.call(ctx)
 	defer cancel()
+	known := c.changes.revision()
+	if o.Stale {
+		known = 0
+	}
 	r, err := kv.execute(call, o, c.anyNode())
 	if err != nil {
 		c.checkError(way, err)
 		return
 	} else if r.Transaction.Failure == history.Compacted { // while it was read
-		c.checkCompacted("a list on "+way, 1)
+		c.checkCompacted("a list on "+way, known+1)
 		return
 	}
 	page := r.Transaction.Results[0]

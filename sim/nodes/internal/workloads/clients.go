@@ -87,8 +87,8 @@ var all = []workload{
 //   - short-timeouts: servers time out after 200 to 700 ms, before their clients do.
 //   - bursts: four clients on each connection send their operations together.
 //   - knobs: internal limits are lowered, so small states run the code for large ones.
-//   - silence, partial-fault: Close checks progress under a further fault; see the files of these
-//     names.
+//   - silence, partial-fault, holder-faults: Close checks progress under a further fault; see the
+//     files of these names.
 var conditions = []workload{
 	{name: "slow-steps", percent: 40},
 	{name: "slow-loops", percent: 50},
@@ -97,6 +97,7 @@ var conditions = []workload{
 	{name: "knobs", percent: 50},
 	{name: "silence", percent: 50},
 	{name: "partial-fault", percent: 40},
+	{name: "holder-faults", percent: 50},
 }
 
 // Draw returns the names of random workloads for a cluster with or without TLS and an access list.
@@ -134,8 +135,9 @@ type Cluster struct {
 	Config   host.Config // what all nodes have in common
 	Security *Security
 	Logf     func(format string, args ...any)
-	// SmallLimits means that even well-behaved clients reach the limits of Config.
-	SmallLimits bool
+	// SmallLimits means that even well-behaved clients reach the limits of Config. With SmallQueues
+	// they reach those of forwarded writes.
+	SmallLimits, SmallQueues bool
 	// Revisions returns the newest revision, and the newest compaction floor, of any node so far.
 	Revisions func() (newest, floor uint64)
 	// Status returns that of a node's latest process, or the zero value before it serves.
@@ -254,6 +256,9 @@ func (c *Clients) Close() []string {
 	}
 	if c.Has("partial-fault") {
 		c.checkPartialFault(rand.New(rand.NewPCG(c.Seed, 6)))
+	}
+	if c.Has("holder-faults") {
+		c.checkHolderFaults(rand.New(rand.NewPCG(c.Seed, 7)))
 	}
 	leave()
 	for _, v := range c.changes.verify() {

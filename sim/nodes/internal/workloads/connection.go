@@ -137,9 +137,7 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 	}
 	strict := n.c.strict.Load()
 	r, err := n.client.execute(ctx, o, node)
-	if strict == n.c.strict.Load() { // else its cause may be older than the strict phase
-		n.c.checkError(n.way, err)
-	}
+	n.c.checkErrorIn(strict, n.way, err)
 	if t := r.Transaction; t != nil && t.Failure == history.Compacted {
 		n.c.checkCompacted("a read on "+n.way, uint64(o.Transaction.Then[0].Revision)+1)
 	}

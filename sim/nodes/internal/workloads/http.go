@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
@@ -27,10 +28,12 @@ const retryPause = 20 * time.Millisecond
 type httpClient struct {
 	all       []driver.Addresses
 	transport *http.Transport
+	instance  atomic.Value // the header Lockstep-Instance of the last watch
 }
 
 func newHTTPClient(all []driver.Addresses) *httpClient {
-	return &httpClient{all, &http.Transport{TLSClientConfig: all[0].TLS.Clone(), ForceAttemptHTTP2: rand.N(4) > 0}}
+	transport := &http.Transport{TLSClientConfig: all[0].TLS.Clone(), ForceAttemptHTTP2: rand.N(4) > 0}
+	return &httpClient{all: all, transport: transport}
 }
 
 func (h *httpClient) Close() error {

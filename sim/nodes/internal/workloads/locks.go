@@ -106,11 +106,15 @@ func (l *lock) acquire(p *program, etcd *clientv3.Client) (*holder, error) {
 		ttl = pick(ttl, lockTTL)
 	}
 	go func() {
+		patience := c.patience()
+		if c.SmallQueues { // a refused release leaves a key until its TTL has passed
+			patience = recoveryMax
+		}
 		for since := time.Now(); pause(ctx, 200*time.Millisecond); {
 			if !c.calm.Load() || l.holders.Load() > 0 {
 				since = time.Now()
 			}
-			if idle := min(time.Since(since), time.Since(time.Unix(0, l.moved.Load()))); idle > c.patience() {
+			if idle := min(time.Since(since), time.Since(time.Unix(0, l.moved.Load()))); idle > patience {
 				c.failf("locks", "a client still waits for %s, which nobody has held for %v", l.name, idle)
 				cancel(errGaveUp)
 			}
@@ -212,22 +216,25 @@ func (l *lock) write(h *holder, etcd *clientv3.Client, fence int64) error {
 }
 
 // proclaim publishes a value as the leader. After the faults, other clients must see the holder
-// and its value.
+// and its value, for as long as it leads.
 func (l *lock) proclaim(h *holder, p *program) error {
+	err := l.c.try(func(ctx context.Context) error { return h.proclaim(ctx, h.key) })
+	if err != nil || !l.c.calm.Load() {
+		return err
+	}
+	end := time.Now().Add(l.c.patience())
+	for l.observed.Load() != h.key && time.Now().Before(end) {
+		time.Sleep(20 * time.Millisecond)
+	}
+	observed := l.observed.Load()
 	return l.c.try(func(ctx context.Context) error {
-		if err := h.proclaim(ctx, h.key); err != nil || !l.c.calm.Load() {
+		switch leader, err := p.leader(ctx, l.name); {
+		case err != nil:
 			return err
-		}
-		if leader, err := p.leader(ctx, l.name); err != nil {
-			return err
-		} else if leader != h.key {
+		case leader != h.key:
 			return h.lost(ctx)
-		}
-		for end := time.Now().Add(l.c.patience()); l.observed.Load() != h.key; time.Sleep(20 * time.Millisecond) {
-			if time.Now().After(end) {
-				l.c.failf("locks", "an observer still sees %q instead of %q", l.observed.Load(), h.key)
-				break
-			}
+		case observed != h.key:
+			return wrongAnswer{fmt.Errorf("an observer still sees %q instead of %q", observed, h.key)}
 		}
 		return nil
 	})

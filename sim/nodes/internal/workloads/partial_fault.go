@@ -48,7 +48,7 @@ const (
 
 // checkPartialFault gives one node a fault that lasts until the check is over. The other nodes are
 // a healthy quorum, so they must serve. The faulty node must serve or be unready. Go clients, which
-// begin at that node, must be served and keep their locks.
+// begin at that node, must be served and keep their locks. A watch at that node must go on, or end.
 func (c *Clients) checkPartialFault(r *rand.Rand) {
 	leader := c.awaitLeader(partialCheck)
 	fault, follower := draw(r, cutOff, wrongMTU, lostAppends, lostForwards), c.followerOf(r, leader)
@@ -111,6 +111,10 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 		})
 	}
 
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	probes = append(probes, c.watchAtFaultyNode(ctx, r, faulty, fault))
+
 	// The fault begins at any moment between two keep-alives. A large write at each node before it
 	// marks the connections that carry appends and forwarded writes. etcd's API never redirects.
 	time.Sleep(time.Duration(r.Int64N(int64(lockTTL / 3))))
@@ -155,6 +159,37 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 	c.Logf("partial fault: the check is over")
 	_ = c.Network.Set(nil)
 	c.Network.Unblock()
+}
+
+// watchAtFaultyNode opens a watch over HTTP, and one that stays at its node in any outage. It
+// returns a probe that the first one delivers the writes of the other probes, unless it ends.
+func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, node int, fault string) (probe func()) {
+	p := c.connect(&program{caller: Admin})
+	context.AfterFunc(ctx, func() { p.Close() })
+	var ended atomic.Bool
+	var delivered atomic.Int64 // when it last had a change
+	q := watchPrefix(partialPrefix, 0)
+	time.AfterFunc(time.Duration(r.Int64N(int64(100*time.Millisecond))), func() {
+		c.checkError("a watch", p.http.watch(ctx, node, q, func(events []event, _ uint64) {
+			if len(events) > 0 {
+				delivered.Store(time.Now().UnixNano())
+			}
+		}))
+		ended.Store(true)
+	})
+	time.AfterFunc(80*time.Millisecond, func() { _ = p.gateway.watch(ctx, node, q, func([]event, uint64) {}) })
+	time.Sleep(200 * time.Millisecond)
+	return func() {
+		kv, began := c.open(wayEtcd, Admin), time.Now()
+		defer kv.Close()
+		c.probe(fmt.Sprintf("n%d %s, and a watch there", node, fault), func(ctx context.Context) error {
+			if ended.Load() || delivered.Load() > began.Add(time.Second).UnixNano() {
+				return nil
+			}
+			_, _ = kv.Do(ctx, put(partialPrefix+"watched", ""), 1+node%len(c.Nodes)) // other probes judge this
+			return errors.New("it delivers nothing, and does not end")
+		})
+	}
 }
 
 // probe repeats try until it succeeds after lockTTL has passed. It records a violation, and returns

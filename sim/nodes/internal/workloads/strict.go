@@ -3,6 +3,7 @@ package workloads
 import (
 	"context"
 	"errors"
+	"fmt"
 	"regexp"
 	"time"
 )
@@ -74,6 +75,8 @@ var (
 	// No fault of the network changes a byte. A stream alone gets PROTOCOL_ERROR if it is not read.
 	corruption = regexp.MustCompile(`connection error: PROTOCOL_ERROR|(FRAME_SIZE|FLOW_CONTROL|COMPRESSION)_ERROR|` +
 		`frame too large|malformed HTTP|bad record MAC|failed to unmarshal the received|invalid character`)
+	// wrongRefusal matches the permanent refusals that no fault causes.
+	wrongRefusal = regexp.MustCompile(`other-cluster|another cluster|permission.denied`)
 	// redirect matches the refusal of a follower that leaves the request to the leader.
 	redirect = regexp.MustCompile(`not leader|status 307`)
 	// limitReached matches the errors that small limits cause.
@@ -82,22 +85,27 @@ var (
 
 // checkError records a violation if an error, which may be nil, shows more than a fault can cause.
 // In the strict phase only the settings can cause one.
-func (c *Clients) checkError(what string, err error) {
+func (c *Clients) checkError(what string, err error) { c.checkErrorIn(c.strict.Load(), what, err) }
+
+// checkErrorIn is checkError for a call that was, or was not, sent in the strict phase. It matches
+// texts, because the errors of eight protocols have no type in common.
+func (c *Clients) checkErrorIn(strict bool, what string, err error) {
 	if err == nil {
 		return
 	}
-	text := err.Error()
-	c.checkNoSecret("an error on "+what, text)
+	c.checkNoSecret("an error on "+what, err.Error())
+	text := fmt.Sprintf("%.500s", err.Error())
 	redirects := c.Config.Server.Writes != "forward" || !c.Config.Server.FollowerReads
-	switch text = text[:min(len(text), 500)]; {
+	switch {
 	case corruption.MatchString(text):
 		c.failf("protocol", "%s: %s", what, text)
-	case errors.As(err, new(wrongAnswer)):
+	case errors.As(err, new(wrongAnswer)), wrongRefusal.MatchString(text):
 		c.failf("responses", "%s: %s", what, text)
-	case redirects && redirect.MatchString(text):
-	case !c.strict.Load():
+	case !strict:
 		c.skip("errors outside the strict phase")
-	case c.SmallLimits && limitReached.MatchString(text):
+	case redirects && redirect.MatchString(text):
+		c.skip("redirects that a client did not follow")
+	case (c.SmallLimits || c.SmallQueues) && limitReached.MatchString(text):
 		c.skip("errors at small limits")
 	default:
 		c.failf("needless-error", "%s, in a healthy cluster: %s", what, text)

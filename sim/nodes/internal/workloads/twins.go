@@ -23,7 +23,7 @@ const twinPrefix = tenantPrefix + "twin-"
 var twins = []string{twinPrefix + "a", twinPrefix + "b"}
 
 // writeTwins writes often, or so rarely that the watchers get reports of progress. After the faults
-// lists, and a copy that recipes.Follow keeps, must show each put.
+// lists, and a copy that recipes.Follow keeps, must show each write.
 func (c *Clients) writeTwins(ctx context.Context) {
 	p := c.programs[0]
 	following, stop := context.WithCancel(context.Background())
@@ -45,16 +45,21 @@ func (c *Clients) writeTwins(ctx context.Context) {
 		return c.try(func(ctx context.Context) error {
 			r, err := p.http.Transact(ctx, o, 0)
 			c.changes.recordWrite(wayHTTP, &o, &r)
-			if err != nil || !c.calm.Load() || kind == history.Delete {
+			if err != nil || !c.calm.Load() {
 				return err
 			}
-			if err := errors.Join(p.listTwins(ctx, r.Revision), local.Wait(ctx, r.Revision)); err != nil {
+			if kind == history.Put {
+				err = p.listTwins(ctx, r.Revision)
+			} else if r.Transaction.Results[1].Deleted == 0 { // no event advances the copy
+				return nil
+			}
+			if err := errors.Join(err, local.Wait(ctx, r.Revision)); err != nil {
 				return err
 			}
-			// A write of unknown outcome may have followed.
-			if got := local.Get([]byte(twins[1])); got.Found && got.ModRevision <= r.Revision &&
-				string(got.Value) != o.Transaction.Then[1].Value {
-				return wrongAnswer{fmt.Errorf("the copy has revision %d instead of %d", got.ModRevision, r.Revision)}
+			// Outside the strict phase, a write of unknown outcome may have followed.
+			got := local.Get([]byte(twins[1]))
+			if string(got.Value) != o.Transaction.Then[1].Value && (c.strict.Load() || local.Revision() == r.Revision) {
+				return wrongAnswer{fmt.Errorf("after revision %d, the copy has %.100v", r.Revision, got)}
 			}
 			return nil
 		})

@@ -137,12 +137,13 @@ func (h *httpClient) watch(ctx context.Context, node int, q watchRequest, yield 
 	if browser && q.resumes && rand.N(2) == 0 { // it repeats an earlier query
 		header, q.from = append(header, "Last-Event-ID", fmt.Sprint(q.from-1)), rand.N(q.from)
 	}
+	instance, _ := h.instance.Load().(string)
 	for _, parameter := range chosen([]option[[2]string]{
 		{q.end == "", [2]string{"key", q.key}}, {q.end != "", [2]string{"from", q.key}},
 		{q.end > unbounded, [2]string{"to", q.end}}, {q.from > 0, [2]string{"revision", fmt.Sprint(q.from)}},
 		{q.previous, [2]string{"previous", "true"}}, {q.progress, [2]string{"progress", "true"}},
 		{q.noPuts, [2]string{"only", "deletes"}}, {q.noDeletes, [2]string{"only", "puts"}},
-		{rand.N(4) == 0, [2]string{"encoding", "base64"}},
+		{rand.N(4) == 0, [2]string{"encoding", "base64"}}, {instance != "", [2]string{"instance", instance}},
 	}...) {
 		query.Set(parameter[0], parameter[1])
 	}
@@ -157,6 +158,7 @@ func (h *httpClient) watch(ctx context.Context, node int, q watchRequest, yield 
 		body, _ := io.ReadAll(response.Body) // the status is the error, with or without its reason
 		return &statusError{response.StatusCode, body}
 	}
+	h.instance.Store(cmp.Or(response.Header.Get("Lockstep-Instance"), instance))
 	var id uint64 // of the server-sent event that is being read
 	for lines := bufio.NewReader(response.Body); ; {
 		text, err := lines.ReadBytes('\n')

@@ -105,6 +105,9 @@ func (w *watcher) follow(ctx context.Context) error {
 	})
 	switch {
 	case errors.Is(err, errCompacted):
+		if w.first == 0 && !w.mayBeginInThePast() {
+			w.last = known
+		}
 		c.checkCompacted(w.String(), w.last+1)
 		if _, floor := c.Revisions(); floor > w.last {
 			c.changes.recordWatcher(w.watched)
@@ -124,12 +127,16 @@ func (w *watcher) begin(known uint64, events []event, complete uint64) {
 	if len(events) > 0 {
 		complete = events[0].revision - 1
 	}
-	// Without a quorum, some clients of etcd's API begin at the node's own revision.
-	mayLag := (w.way == wayEtcd || w.way == wayGateway) && !w.c.strict.Load()
-	if complete < known && !mayLag {
+	if complete < known && !w.mayBeginInThePast() {
 		w.c.failf("changes", "%v begins after revision %d, but was opened after %d", w, complete, known)
 	}
 	w.first, w.last = complete+1, complete
+}
+
+// mayBeginInThePast reports whether a watch from now may begin at its node's own revision. Without
+// a quorum, that happens to some clients of etcd's API.
+func (w *watcher) mayBeginInThePast() bool {
+	return (w.way == wayEtcd || w.way == wayGateway) && !w.c.strict.Load()
 }
 
 // take records the events up to the revision complete, and returns the others: a message may end
