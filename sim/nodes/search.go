@@ -201,7 +201,7 @@ func (c *command) printTotals(last *result, elapsed time.Duration) {
 	} else if s.Unchecked > 0 {
 		c.printf("unchecked  in %s a check had too little evidence\n", human.Count(s.Unchecked, "seed"))
 	}
-	label := "skipped"
+	label := "not judged"
 	for _, what := range slices.Sorted(maps.Keys(s.Skipped)) {
 		c.printf("%-10s %s: %s\n", label, what, human.Thousands(s.Skipped[what]))
 		label = ""
