@@ -45,10 +45,10 @@ type summary struct {
 	Report   string               `json:"report,omitempty"` // a directory
 	Replay   string               `json:"replay,omitempty"` // a command
 	Shrunk   string               `json:"shrunk,omitempty"` // the command for the shrunk plan
-	// Skipped counts what no check could judge, by kind.
-	Skipped  map[string]int      `json:"not_checked,omitempty"`
-	Coverage map[string]coverage `json:"coverage,omitempty"`
-	Bugs     []bugSearch         `json:"bugs,omitempty"`
+	// NotJudged counts what no check could judge, by kind.
+	NotJudged map[string]int      `json:"not_judged,omitempty"`
+	Coverage  map[string]coverage `json:"coverage,omitempty"`
+	Bugs      []bugSearch         `json:"bugs,omitempty"`
 }
 
 type failure struct {
@@ -65,11 +65,11 @@ func (s *summary) add(r *result) {
 		s.Repeated++
 	}
 	s.Virtual, s.Operations, s.Faults = s.Virtual+r.Virtual, s.Operations+r.Operations, s.Faults+r.Faults
-	for what, count := range r.Skipped {
-		if s.Skipped == nil {
-			s.Skipped = map[string]int{}
+	for what, count := range r.NotJudged {
+		if s.NotJudged == nil {
+			s.NotJudged = map[string]int{}
 		}
-		s.Skipped[what] += count
+		s.NotJudged[what] += count
 	}
 	s.CPU, s.RepeatCPU = s.CPU+r.cpu, s.RepeatCPU+r.secondCPU
 	for _, f := range r.Failures {
@@ -202,8 +202,8 @@ func (c *command) printTotals(last *result, elapsed time.Duration) {
 		c.printf("unchecked  in %s a check had too little evidence\n", human.Count(s.Unchecked, "seed"))
 	}
 	label := "not judged"
-	for _, what := range slices.Sorted(maps.Keys(s.Skipped)) {
-		c.printf("%-10s %s: %s\n", label, what, human.Thousands(s.Skipped[what]))
+	for _, what := range slices.Sorted(maps.Keys(s.NotJudged)) {
+		c.printf("%-10s %s: %s\n", label, what, human.Thousands(s.NotJudged[what]))
 		label = ""
 	}
 	c.printf("engine     %s\n", engine.Named(s.Engine))

@@ -32,6 +32,6 @@ type Outcome struct {
 	Failures []string `json:"failures,omitempty"`
 	// Unchecked says why a check had too little evidence. That is no failure of one seed.
 	Unchecked []string `json:"unchecked,omitempty"`
-	// Skipped counts what no check could judge, such as errors during faults, by kind.
-	Skipped map[string]int `json:"not_checked,omitempty"`
+	// NotJudged counts what no check could judge, such as errors during faults, by kind.
+	NotJudged map[string]int `json:"not_judged,omitempty"`
 }

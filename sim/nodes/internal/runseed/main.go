@@ -141,7 +141,7 @@ func simulate(
 		Clients: s.clients, Rate: s.rate, Hot: hotKeys, Spread: spreadKeys,
 		Coordination: sim.clients.Has("coordination"), Reserve: diskReserve, Progress: sim.noteProgress,
 	})
-	out.Virtual, out.Operations, out.Skipped = time.Since(began), sim.clients.Operations(), sim.clients.Skipped()
+	out.Virtual, out.Operations, out.NotJudged = time.Since(began), sim.clients.Operations(), sim.clients.NotJudged()
 	if result != nil {
 		out.Unchecked, out.Porcupine = result.Unchecked, result.Check.Porcupine
 		if out.Porcupine == verdict.Disagreed {
@@ -177,7 +177,7 @@ func addCoordination(r *coordination.Report, out *outcome.Outcome) {
 			out.Failures = append(out.Failures, row.Name+": "+row.Reason)
 		}
 		for what, count := range row.NotJudged {
-			out.Skipped[what] += count
+			out.NotJudged[what] += count
 		}
 	}
 	if r.Leases.Unwarned > 0 {

@@ -165,13 +165,13 @@ type Clients struct {
 	connections []*connection   // of chaos's workload
 	unfinished  map[string]bool // the workloads that still run
 	failures    []string
-	skipped     map[string]int
+	notJudged   map[string]int
 }
 
 // New returns the clients for the workloads with the given names.
 func New(cluster Cluster, names []string) *Clients {
 	return &Clients{Cluster: cluster, names: names, changes: newChangeLog(), unfinished: map[string]bool{},
-		skipped: map[string]int{}}
+		notJudged: map[string]int{}}
 }
 
 // Has reports whether a workload is switched on.
@@ -291,12 +291,12 @@ func (c *Clients) failAt(at time.Time, check, text string) {
 	})
 }
 
-// skip counts something that no check can judge.
-func (c *Clients) skip(what string) { c.locked(func() { c.skipped[what]++ }) }
+// countNotJudged counts something that no check can judge.
+func (c *Clients) countNotJudged(what string) { c.locked(func() { c.notJudged[what]++ }) }
 
-// Skipped returns how often no check could judge something, by kind.
-func (c *Clients) Skipped() (counts map[string]int) {
-	c.locked(func() { counts = maps.Clone(c.skipped) })
+// NotJudged returns how often no check could judge something, by kind.
+func (c *Clients) NotJudged() (counts map[string]int) {
+	c.locked(func() { counts = maps.Clone(c.notJudged) })
 	return counts
 }
 

@@ -150,7 +150,7 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 		// A history has no page that is cut short by its size in bytes.
 		if len(t.Results) == 1 && t.Results[0].More && n.c.Has("large-values") {
 			if limit := int(o.Transaction.Then[0].Limit); limit == 0 || len(t.Results[0].Pairs) < limit {
-				n.c.skip("pages that their size cuts short")
+				n.c.countNotJudged("pages that their size cuts short")
 				return history.Operation{Outcome: history.Unknown}, nil
 			}
 		}

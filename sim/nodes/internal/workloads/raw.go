@@ -194,7 +194,7 @@ func (c *Clients) checkSlowHeaders() {
 	}
 	conn, err := net.DialTimeout("tcp", pick(a.HTTP, a.Etcd), callTimeout)
 	if err != nil {
-		c.skip("slow headers, without a connection")
+		c.countNotJudged("slow headers, without a connection")
 		return
 	}
 	defer conn.Close()
@@ -220,7 +220,7 @@ func (c *Clients) checkUnreadStreamEnds() {
 	defer g.Close()
 	key := []byte(rawKey + "-unread")
 	if _, err := g.Put(ctx, key, make([]byte, 3000)); err != nil {
-		c.skip("an unread pipeline, without its key")
+		c.countNotJudged("an unread pipeline, without its key")
 		return
 	}
 	// A window of a fixed size keeps the responses at the node.

@@ -102,11 +102,11 @@ func (c *Clients) checkErrorIn(strict bool, what string, err error) {
 	case errors.As(err, new(wrongAnswer)), wrongRefusal.MatchString(text):
 		c.failf("responses", "%s: %s", what, text)
 	case !strict:
-		c.skip("errors outside the strict phase")
+		c.countNotJudged("errors outside the strict phase")
 	case redirects && redirect.MatchString(text):
-		c.skip("redirects that a client did not follow")
+		c.countNotJudged("redirects that a client did not follow")
 	case (c.SmallLimits || c.SmallQueues) && limitReached.MatchString(text):
-		c.skip("errors at small limits")
+		c.countNotJudged("errors at small limits")
 	default:
 		c.failf("needless-error", "%s, in a healthy cluster: %s", what, text)
 	}
