@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -135,6 +136,9 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 		o.Transaction = &history.Transaction{Kind: t.Kind, Compares: encoded.Compares, Then: encoded.Then,
 			Else: encoded.Else}
 	}
+	if n.c.calm.Load() && n.c.Has("large-values") && writesLargeValue(&o) {
+		return history.Operation{Outcome: history.Refused}, nil
+	}
 	strict := n.c.strict.Load()
 	r, err := n.client.execute(ctx, o, node)
 	n.c.checkErrorIn(strict, n.way, err)
@@ -156,6 +160,16 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 		}
 	}
 	return r, err
+}
+
+// writesLargeValue reports whether o can overload a narrow simulated link. Such writes end with the
+// faults, since they would be a cause of errors in the strict phase.
+func writesLargeValue(o *history.Operation) bool {
+	isLarge := func(s history.Step) bool { return len(s.Value) > 64<<10 }
+	if t := o.Transaction; t != nil {
+		return slices.ContainsFunc(t.Then, isLarge) || slices.ContainsFunc(t.Else, isLarge)
+	}
+	return isLarge(history.Step{Value: o.Value.Data})
 }
 
 // secret begins each value of chaos's workload, so that it is recognized wherever it appears.

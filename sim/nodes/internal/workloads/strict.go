@@ -81,6 +81,8 @@ var (
 	redirect = regexp.MustCompile(`not leader|status 307`)
 	// limitReached matches the errors that small limits cause.
 	limitReached = regexp.MustCompile(`(?i)too many|overloaded|session-expired`)
+	// connectionClosed matches the errors of a request that crosses the end of an idle connection.
+	connectionClosed = regexp.MustCompile(`EOF|connection reset|broken pipe|closed idle connection|GOAWAY`)
 )
 
 // checkError records a violation if an error, which may be nil, shows more than a fault can cause.
@@ -96,6 +98,8 @@ func (c *Clients) checkErrorIn(strict bool, what string, err error) {
 	c.checkNoSecret("an error on "+what, err.Error())
 	text := fmt.Sprintf("%.500s", err.Error())
 	redirects := c.Config.Server.Writes != "forward" || !c.Config.Server.FollowerReads
+	closesIdle := c.SmallLimits &&
+		(time.Duration(c.Config.Server.IdleTimeout) < recoveryMax || c.Config.Server.ConnectionsMax < 100)
 	switch {
 	case corruption.MatchString(text):
 		c.failf("protocol", "%s: %s", what, text)
@@ -105,7 +109,8 @@ func (c *Clients) checkErrorIn(strict bool, what string, err error) {
 		c.countNotJudged("errors outside the strict phase")
 	case redirects && redirect.MatchString(text):
 		c.countNotJudged("redirects that a client did not follow")
-	case (c.SmallLimits || c.SmallQueues) && limitReached.MatchString(text):
+	case (c.SmallLimits || c.SmallQueues) && limitReached.MatchString(text),
+		closesIdle && connectionClosed.MatchString(text):
 		c.countNotJudged("errors at small limits")
 	default:
 		c.failf("needless-error", "%s, in a healthy cluster: %s", what, text)
