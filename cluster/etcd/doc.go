@@ -76,7 +76,8 @@
 //     The key can remain after UNAVAILABLE, a timeout, or without a quorum: the client must then
 //     call again with the same lease, which keeps its place, or revoke the lease.
 //   - A second call with the same lease writes the key again, and only the latest call deletes the
-//     key when it is cancelled. Campaign fails if its key was deleted while it waited.
+//     key when it is cancelled. If that is a delayed first call, the second fails with "session is
+//     expired". Campaign fails if its key was deleted while it waited.
 //   - Errors that call for a retry or a login keep their gRPC codes. etcd reports UNKNOWN.
 //
 // If a response's keys are read again for each part, a compaction meanwhile closes the connection

@@ -154,6 +154,7 @@ type Clients struct {
 	running    sync.WaitGroup
 	calm       atomic.Bool // Stop was called, so clients no longer misbehave
 	strict     atomic.Bool // the strict phase is running
+	cutShort   atomic.Bool // it has ended early
 	programs   []*program
 	quietUntil atomic.Pointer[time.Time] // until then, chaos's workload sends nothing
 	operations atomic.Int64

@@ -82,6 +82,7 @@ func lockWithEtcd(ctx context.Context, etcd *clientv3.Client, conn grpc.ClientCo
 		}
 		return err
 	}
+	repeated := false
 	switch pick("recipe", "lock", "election") {
 	case "recipe":
 		mutex := concurrency.NewMutex(session, name)
@@ -91,7 +92,8 @@ func lockWithEtcd(ctx context.Context, etcd *clientv3.Client, conn grpc.ClientCo
 		request := &lockpb.LockRequest{Name: []byte(name), Lease: int64(granted.ID)}
 		var held *lockpb.LockResponse
 		held, err = service.Lock(ctx, request)
-		if status.Code(err) == codes.Unavailable && rand.N(2) == 0 { // it keeps its place
+		repeated = status.Code(err) == codes.Unavailable && rand.N(2) == 0
+		if repeated { // it keeps its place
 			held, err = service.Lock(ctx, request)
 		}
 		h.key = string(held.GetKey())
@@ -113,7 +115,8 @@ func lockWithEtcd(ctx context.Context, etcd *clientv3.Client, conn grpc.ClientCo
 		return h, nil
 	}
 	defer h.close()
-	if isLeaseNotFound(err) || strings.Contains(err.Error(), "session is expired") {
+	// A first call that was delayed behind its repetition deletes the key when it is canceled.
+	if isLeaseNotFound(err) || (!repeated && strings.Contains(err.Error(), "session is expired")) {
 		call, cancel := context.WithTimeout(context.Background(), callTimeout)
 		defer cancel()
 		err = errors.Join(err, h.mayBeLost(call))

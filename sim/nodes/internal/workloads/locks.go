@@ -106,11 +106,11 @@ func (l *lock) acquire(p *program, etcd *clientv3.Client) (*holder, error) {
 		ttl = pick(ttl, lockTTL)
 	}
 	go func() {
-		patience := c.patience()
-		if c.SmallQueues { // a refused release leaves a key until its TTL has passed
-			patience = recoveryMax
-		}
 		for since := time.Now(); pause(ctx, 200*time.Millisecond); {
+			patience := c.patience()
+			if c.SmallQueues { // a refused release leaves a key until its TTL has passed
+				patience = recoveryMax
+			}
 			if !c.calm.Load() || l.holders.Load() > 0 {
 				since = time.Now()
 			}
@@ -222,8 +222,7 @@ func (l *lock) proclaim(h *holder, p *program) error {
 	if err != nil || !l.c.calm.Load() {
 		return err
 	}
-	end := time.Now().Add(l.c.patience())
-	for l.observed.Load() != h.key && time.Now().Before(end) {
+	for began := time.Now(); l.observed.Load() != h.key && time.Since(began) < l.c.patience(); {
 		time.Sleep(20 * time.Millisecond)
 	}
 	observed := l.observed.Load()

@@ -5,7 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
 )
 
 const (
@@ -21,14 +24,29 @@ const (
 // clients that misbehave. Their connections are new, so no error has a cause in the past. Every
 // error of these workloads and of chaos's clients then fails the seed; see checkError.
 func (c *Clients) runStrictPhase() {
-	c.Logf("the strict phase begins; n%d leads", c.awaitLeader("liveness"))
+	leader := c.awaitLeader("liveness")
+	c.Logf("the strict phase begins; n%d leads", leader)
 	ctx, cancel := context.WithTimeout(context.Background(), strictTime)
 	defer cancel()
 	c.strict.Store(true)
+	go c.endStrictPhaseAtSnapshot(leader)
 	c.startWorkloads(ctx, func(w workload) bool { return w.steady })
 	c.awaitWorkloads()
 	c.strict.Store(false)
 	c.Logf("the strict phase is over")
+}
+
+// endStrictPhaseAtSnapshot ends the phase early if a follower needs a snapshot, during which it can't
+// serve. In most seeds the leader keeps so few entries that a slow sync can cause that.
+func (c *Clients) endStrictPhaseAtSnapshot(leader int) {
+	needsSnapshot := func(p cluster.PeerStatus) bool { return p.State == "snapshot" }
+	for ; c.strict.Load(); time.Sleep(50 * time.Millisecond) {
+		if slices.ContainsFunc(c.Status(leader).Peers, needsSnapshot) {
+			c.cutShort.Store(true)
+			c.strict.Store(false)
+			c.countNotJudged("strict phases that a snapshot cut short")
+		}
+	}
 }
 
 // patience returns how long a client waits for something that a healthy cluster does at once.
@@ -105,7 +123,7 @@ func (c *Clients) checkErrorIn(strict bool, what string, err error) {
 		c.failf("protocol", "%s: %s", what, text)
 	case errors.As(err, new(wrongAnswer)), wrongRefusal.MatchString(text):
 		c.failf("responses", "%s: %s", what, text)
-	case !strict:
+	case !strict || c.cutShort.Load():
 		c.countNotJudged("errors outside the strict phase")
 	case redirects && redirect.MatchString(text):
 		c.countNotJudged("redirects that a client did not follow")

@@ -169,15 +169,15 @@ func (w *watcher) take(events []event, complete uint64) []event {
 // awaitCatchUp verifies that a stream answers and delivers the changes that other clients have
 // seen, unless it ends. With reports of progress it must also reach the store's revision.
 func (w *watcher) awaitCatchUp(stream context.Context) {
-	target, patience := w.c.changes.lastMatching(w.watchRequest), w.c.patience()
+	target := w.c.changes.lastMatching(w.watchRequest)
 	if w.progress && !w.c.strict.Load() {
 		target = w.c.changes.revision()
 	}
-	for end := time.Now().Add(patience); !w.confirmed.Load() || w.reached.Load() < target; {
+	for began := time.Now(); !w.confirmed.Load() || w.reached.Load() < target; {
 		if !pause(stream, 100*time.Millisecond) {
 			return
 		}
-		if time.Now().After(end) {
+		if patience := w.c.patience(); time.Since(began) > patience {
 			w.c.failf("liveness", "%v is at revision %d of %d, after %v without faults (confirmed: %v)",
 				w, w.reached.Load(), target, patience, w.confirmed.Load())
 			return
