@@ -186,7 +186,8 @@ func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, node int,
 			if ended.Load() || delivered.Load() > began.Add(time.Second).UnixNano() {
 				return nil
 			}
-			_, _ = kv.Do(ctx, put(partialPrefix+"watched", ""), 1+node%len(c.Nodes)) // other probes judge this
+			// The other probes judge the errors of writes.
+			_, _ = kv.Do(ctx, put(partialPrefix+"watched", ""), 1+node%len(c.Nodes))
 			return errors.New("it delivers nothing, and does not end")
 		})
 	}

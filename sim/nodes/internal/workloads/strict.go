@@ -36,8 +36,8 @@ func (c *Clients) runStrictPhase() {
 	c.Logf("the strict phase is over")
 }
 
-// endStrictPhaseAtSnapshot ends the phase early if a follower needs a snapshot, during which it can't
-// serve. In most seeds the leader keeps so few entries that a slow sync can cause that.
+// endStrictPhaseAtSnapshot ends the phase early if a follower needs a snapshot, during which it
+// can't serve. In most seeds the leader keeps so few entries that a slow sync can cause that.
 func (c *Clients) endStrictPhaseAtSnapshot(leader int) {
 	needsSnapshot := func(p cluster.PeerStatus) bool { return p.State == "snapshot" }
 	for ; c.strict.Load(); time.Sleep(50 * time.Millisecond) {
