@@ -34,7 +34,7 @@ func (d simDriver) Refusals() []int      { return []int{exitFailure} }
 func (d simDriver) ReplacesItself() bool { return d.sim.setup.config.AutoReplace }
 func (d simDriver) SendsBursts() bool    { return d.sim.setup.has("bursts") }
 
-// ConfigureCoordination tells chaos's watches, leases and locks what the other workloads do.
+// ConfigureCoordination adapts chaos's watches, leases and locks to the other workloads.
 func (d simDriver) ConfigureCoordination(o *coordination.Options) {
 	o.Compactions, o.StoredValue = true, d.sim.clients.Encode
 }

@@ -42,8 +42,8 @@ type lease struct {
 	gone             bool
 }
 
-// useLease grants a lease, makes each kind of call on it, and revokes it or lets it expire. It goes
-// on after an error, and returns the last one.
+// useLease grants a lease, makes each kind of call on it, and revokes it or lets it expire. It
+// continues after an error, and returns the last one.
 func (c *Clients) useLease(p *program) (last error) {
 	l := &lease{c: c, key: fmt.Sprintf("%s%x", leasePrefix, rand.Uint64()), ttl: 2 * time.Second}
 	if err := l.call(p, "a grant", l.grant); err != nil || l.gone {

@@ -115,7 +115,7 @@ func (l *lock) acquire(p *program, etcd *clientv3.Client) (*holder, error) {
 				since = time.Now()
 			}
 			if idle := min(time.Since(since), time.Since(time.Unix(0, l.moved.Load()))); idle > patience {
-				c.failf("locks", "a client still waits for %s, which nobody has held for %v", l.name, idle)
+				c.failf("locks", "a client still waits for %s, which has been free for %v", l.name, idle)
 				cancel(errGaveUp)
 			}
 		}

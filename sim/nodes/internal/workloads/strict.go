@@ -57,7 +57,7 @@ func (c *Clients) patience() time.Duration {
 	return recoveryMax
 }
 
-// repeat runs rounds of a workload until ctx ends, with pauses of up to pauseMax. It then goes on
+// repeat runs rounds of a workload until ctx ends, with pauses of up to pauseMax. It then continues
 // until a round that began after the faults has succeeded. So each kind of call that every round
 // makes must succeed at least once.
 func (c *Clients) repeat(ctx context.Context, check, what string, pauseMax time.Duration, round func() error) {
@@ -138,7 +138,7 @@ func (c *Clients) checkErrorIn(strict bool, what string, err error) {
 // checkCompacted verifies a node's claim that the changes of a revision are no longer available.
 func (c *Clients) checkCompacted(who string, revision uint64) {
 	if _, floor := c.Revisions(); revision > floor {
-		c.failf("needless-error", "%s was told that revision %d is compacted, but no node has compacted beyond %d",
+		c.failf("needless-error", "%s found revision %d compacted, but no node has compacted beyond %d",
 			who, revision, floor)
 	}
 }

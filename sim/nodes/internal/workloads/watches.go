@@ -144,7 +144,7 @@ func (w *watcher) mayBeginInThePast() bool {
 func (w *watcher) take(events []event, complete uint64) []event {
 	newest, floor := w.c.Revisions()
 	if complete > max(newest, w.first-1) {
-		w.c.failf("changes", "%v is told of revision %d, but the store is at %d", w, complete, newest)
+		w.c.failf("changes", "%v has reached revision %d, but the store is at %d", w, complete, newest)
 	}
 	n := 0
 	for i, e := range events {
