@@ -48,7 +48,7 @@ const (
 
 // checkPartialFault gives one node a fault that lasts until the check is over. The other nodes are
 // a healthy quorum, so they must serve. The faulty node must serve or be unready. Go clients, which
-// begin at that node, must be served and keep their locks. A watch at that node must continue or end.
+// begin at that node, must be served and keep their locks. A watch there must continue or end.
 func (c *Clients) checkPartialFault(r *rand.Rand) {
 	leader := c.awaitLeader(partialCheck)
 	fault, follower := draw(r, cutOff, wrongMTU, lostAppends, lostForwards), c.followerOf(r, leader)
