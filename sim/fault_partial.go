@@ -54,9 +54,14 @@ func (n *network) cutsForwarding(a, b *process) bool {
 	return n.hasPartialFault(a.number, plan.CutForward) || n.hasPartialFault(b.number, plan.CutForward)
 }
 
+// handshakeBytesMin is less than the packets of any real handshake. So a connection that can't
+// carry a small write can't be opened either.
+const handshakeBytesMin = 80
+
 // canForwardTo reports whether the faults allow a connection for forwarded requests.
 func (p *process) canForwardTo(q *process) bool {
-	return p.canReach(q) && !p.w.network.cutsForwarding(p, q)
+	n := &p.w.network
+	return p.canReach(q) && !n.cutsForwarding(p, q) && !n.exceedsMTU(p.number, q.number, handshakeBytesMin)
 }
 
 // reportAppendLinks notifies the node if a CutAppend fault has begun or ended. It runs at each
