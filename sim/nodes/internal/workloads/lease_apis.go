@@ -81,13 +81,15 @@ func (g goClient) revoke(ctx context.Context, lease uint64) error { return g.Rev
 
 // leaseJSON has the members of HTTP's responses about leases.
 type leaseJSON struct {
-	Lease           uint64        `json:",string"`
-	TTLMillis       time.Duration `json:"ttl_millis"`
-	RemainingMillis time.Duration `json:"remaining_millis"`
+	Lease           uint64 `json:",string"`
+	TTLMillis       int64  `json:"ttl_millis"`
+	RemainingMillis int64  `json:"remaining_millis"`
 	Keys            []keyJSON
 	Leases          []string
 	Next            string
 }
+
+func milliseconds(n int64) time.Duration { return time.Duration(n) * time.Millisecond }
 
 func (h *httpClient) putWithTTL(ctx context.Context, key string, ttl time.Duration) (uint64, error) {
 	var r leaseJSON
@@ -105,13 +107,13 @@ func (h *httpClient) putWithTTL(ctx context.Context, key string, ttl time.Durati
 func (h *httpClient) renew(ctx context.Context, lease uint64) (time.Duration, error) {
 	var r leaseJSON
 	err := h.fetchJSON(ctx, http.MethodPost, fmt.Sprintf("/leases/%d/keep-alive", lease), &r)
-	return r.TTLMillis * time.Millisecond, err
+	return milliseconds(r.TTLMillis), err
 }
 
 func (h *httpClient) leaseState(ctx context.Context, lease uint64) (client.LeaseState, error) {
 	var r leaseJSON
 	err := h.fetchJSON(ctx, http.MethodGet, fmt.Sprint("/leases/", lease), &r)
-	s := client.LeaseState{ID: r.Lease, TTL: r.TTLMillis * time.Millisecond, Left: r.RemainingMillis * time.Millisecond}
+	s := client.LeaseState{ID: r.Lease, TTL: milliseconds(r.TTLMillis), Left: milliseconds(r.RemainingMillis)}
 	for _, k := range r.Keys {
 		s.Keys = append(s.Keys, []byte(k.Key))
 	}
