@@ -175,10 +175,12 @@ func TestReplacingWritesAreNotRefusedForWantOfDisk(t *testing.T) {
 type heldSnapshotFS struct {
 	vfs.FS
 	release chan struct{}
+	isHeld  atomic.Bool
 }
 
-func (f heldSnapshotFS) Rename(from, to string) error {
+func (f *heldSnapshotFS) Rename(from, to string) error {
 	if path.Base(path.Dir(from)) == "snapshots" {
+		f.isHeld.Store(true)
 		<-f.release
 	}
 	return f.FS.Rename(from, to)
@@ -190,7 +192,7 @@ func TestPutsThatOutrunASnapshotAreRefusedUntilItIsComplete(t *testing.T) {
 	g := newGroup(t, 1, func(c *Config) { c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<20, 24<<20 })
 	mem := vfs.NewMem()
 	mem.SetCapacity(64 << 20)
-	fs := heldSnapshotFS{mem, make(chan struct{})}
+	fs := &heldSnapshotFS{FS: mem, release: make(chan struct{})}
 	g.members[0].deps.FS = fs
 	m := g.start().leader()
 	release := sync.OnceFunc(func() { close(fs.release) })

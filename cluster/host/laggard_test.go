@@ -3,14 +3,12 @@ package host
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
@@ -38,12 +36,11 @@ func TestAFollowerCatchesUpAfterItsSnapshot(t *testing.T) {
 			release := make(chan struct{})
 			finishTransfer := sync.OnceFunc(func() { close(release) })
 			defer finishTransfer()
-			late.deps.FS = heldSnapshotFS{vfs.OS(), release}
+			fs := &heldSnapshotFS{FS: vfs.OS(), release: release}
+			late.deps.FS = fs
 			late.start()
-			eventually(t, "the transfer begins", func() bool {
-				receives := func(p cluster.PeerStatus) bool { return p.State == "snapshot" }
-				return slices.ContainsFunc(leader.host.Status().Peers, receives)
-			})
+			// An earlier transfer may fail, if a newer snapshot replaces its file.
+			eventually(t, "the transfer is held", fs.isHeld.Load)
 			for range 10 {
 				leader.fill("o", 400, c.valueBytes)
 			}
