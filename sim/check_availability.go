@@ -63,9 +63,11 @@ func onAvailabilityCheck(w *World, _ *event) {
 		w.probe(probeHealthyQuorum)
 		n := &w.plan.Node
 		for _, p := range healthy {
-			// If the plan sets small limits on message size or on the bytes applied in a step, a
-			// member may need longer to catch up, so the check is skipped.
-			if applied := p.node.Marks().Applied; applied < s.committed && n.MessageBytes == 0 && n.ApplyBytes == 0 {
+			// If the plan sets small limits on messages, on the bytes applied in a step, or on the
+			// chunks of a snapshot, a member may need longer to catch up, so the check is skipped.
+			isSlowed := n.MessageBytes != 0 || n.ApplyBytes != 0 ||
+				(n.Knobs.SnapshotChunkBytes != 0 && p.receiving != nil)
+			if applied := p.node.Marks().Applied; applied < s.committed && !isSlowed {
 				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it",
 					p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)
 			}
