@@ -23,7 +23,7 @@ func (c *Clients) runWatches(ctx context.Context) {
 		for n := range pick(1, 1, 2) {
 			w := &watcher{c: c, p: p, slow: !c.calm.Load() && rand.N(2) == 0}
 			w.way, w.watchRequest = pick(watchWays...), c.drawWatch(p)
-			if i == 0 && n == 0 { // for the changes that no client was told of
+			if i == 0 && n == 0 { // for writes of unknown outcome
 				w.watchRequest = watchPrefix("", c.changes.revision()+1)
 				w.previous = rand.N(2) == 0
 			} else if together {
