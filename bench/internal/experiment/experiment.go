@@ -32,6 +32,8 @@ type experiment[R any] struct {
 	measure func(ctx context.Context, s *subject, rows []R) ([]R, error)
 	// inTurns calls measure for all stores once in each of --rounds, instead of once.
 	inTurns bool
+	// complete measures what depends on the rows of all stores, and adds it to them. It may be nil.
+	complete func(ctx context.Context, rows []R) error
 
 	// toJSON puts the rows into their field of the JSON output.
 	toJSON      func([]R) results
@@ -78,6 +80,9 @@ func (e experiment[R]) run(ctx context.Context, t *testbed) error {
 		if aborted = t.abortError(ctx, aborted); aborted != nil {
 			break
 		}
+	}
+	if aborted == nil && e.complete != nil {
+		aborted = t.abortError(ctx, e.complete(ctx, rows))
 	}
 	if len(rows) == 0 {
 		return aborted

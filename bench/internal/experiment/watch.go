@@ -54,20 +54,26 @@ func watch(t *testbed) experiment[watchResult] {
 			if len(alone) == 0 {
 				return rows, err
 			}
-			r := watchResult{Store: s.Name, Alone: alone, WithWatchers: watched}
-			if err != nil {
-				return append(rows, r), err
-			}
-			r.Rate = statistics.Median(alone) / 2
-			delays, err := s.Delays(ctx, t.model.Rate(r.Rate), func(p load.Progress) {
-				t.showLoad(s.Name+", delay of a watcher", p)
-			})
-			if err == nil {
+			return append(rows, watchResult{Store: s.Name, Alone: alone, WithWatchers: watched}), err
+		},
+		complete: func(ctx context.Context, rows []watchResult) error {
+			rate := commonRate(rows)
+			for i, s := range t.subjects {
+				r := &rows[i]
+				r.Rate = rate
+				delays, err := s.Delays(ctx, t.model.Rate(rate), func(p load.Progress) {
+					t.showLoad(s.Name+", delay of a watcher", p)
+				})
+				if err != nil {
+					return err
+				}
 				r.DelayP50, r.DelayP99 = delays.Quantile(.5), delays.Quantile(.99)
 				t.show(fmt.Sprintf("%s, a write to %s watchers", s.Name, human.Thousands(*watchers)))
-				r.FanOutTimes, err = s.Spreads(ctx, *watchers, fanOutWrites)
+				if r.FanOutTimes, err = s.Spreads(ctx, *watchers, fanOutWrites); err != nil {
+					return err
+				}
 			}
-			return append(rows, r), err
+			return nil
 		},
 		toJSON: func(rows []watchResult) results { return results{Watches: rows} },
 		title: func() string {
@@ -86,4 +92,14 @@ func watch(t *testbed) experiment[watchResult] {
 			}, throughputColumns(r.Alone, "with watchers", r.WithWatchers)...)
 		},
 	}
+}
+
+// commonRate returns half of the slowest store's highest rate. All stores get that rate, because
+// the delay grows with the load: at a share of its own rate, a faster store would look slower.
+func commonRate(rows []watchResult) float64 {
+	var rates []float64
+	for _, r := range rows {
+		rates = append(rates, statistics.Median(r.Alone))
+	}
+	return slices.Min(rates) / 2
 }
