@@ -48,6 +48,7 @@ type Model struct {
 	// operation at a time. The field For is that model's duration.
 	Workers int
 	For     time.Duration
+	Pause   time.Duration // of a worker of the closed model, after each iteration
 	// Warmup precedes the measurement and is not counted. The open model warms up at the first
 	// stage's initial rate.
 	Warmup time.Duration

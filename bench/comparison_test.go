@@ -61,3 +61,43 @@ func TestSubjectsAreAskedForTheSame(t *testing.T) {
 		require.Greater(t, len(values), 700)
 	})
 }
+
+func TestPairedRatiosCancelDrift(t *testing.T) {
+	syncs := Figure{Of: func(r *Result) (float64, bool) { return r.Syncs, r.Syncs >= 0 }}
+	paired := func(values ...float64) Cell {
+		all := make([]Summary, 2)
+		for round, v := range values {
+			drift := float64(1 + 10*round)
+			all[0].Runs = append(all[0].Runs, &Result{Syncs: drift})
+			all[1].Runs = append(all[1].Runs, &Result{Syncs: drift * v})
+		}
+		all[0].Runs = append(all[0].Runs, &Result{Syncs: 1}) // as after an abort
+		return RowOf(syncs, all).Cells[1]
+	}
+	c := paired(3, 3, 3, 3, 3, 3)
+	require.InDelta(t, 3, c.Paired, 1e-6)
+	require.InDelta(t, 0, c.Margin, 1e-6)
+
+	// With t = 2.571 from the tables, the interval is from 0.901 to 4.438.
+	c = paired(1, 4, 1, 4, 1, 4)
+	require.InDelta(t, 2, c.Paired, 1e-6)
+	require.InEpsilon(t, (4.438-.901)/2, c.Margin, .01)
+
+	require.Zero(t, paired(1, 1, 1, 1, 1).Paired, "too few rounds")
+	for _, undefined := range []float64{0, -1, float64(load.Never)} {
+		require.Zero(t, paired(undefined, 1, 1, 1, 1, 1, 1).Paired, undefined)
+	}
+}
+
+func TestAPauseLowersTheRateAndIsNoLatency(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w, err := workload.New(smallWorkload)
+		require.NoError(t, err)
+		s := &Subject{Options: Options{Store: fakeStore{"one"}}, workload: w,
+			clients: []load.Client{&memoryClient{keys: map[string]string{}, slow: time.Millisecond}}}
+		r, err := s.Run(t.Context(), Model{Workers: 1, For: time.Second, Pause: 4 * time.Millisecond}, nil)
+		require.NoError(t, err)
+		require.InEpsilon(t, 200, r.Rate(), .01)
+		require.InEpsilon(t, time.Millisecond, r.Waited(.99), .02)
+	})
+}

@@ -170,7 +170,7 @@ func writeWithRetry(ctx context.Context, c load.Client, o *workload.Operation) e
 func (s *Subject) Run(ctx context.Context, m Model, progress func(load.Progress)) (*Result, error) {
 	o := load.Options{
 		Clients: s.clients, Workload: s.workload, Seed: m.Seed, Warmup: m.Warmup, InFlight: m.InFlight,
-		Workers: m.Workers, For: m.For, Progress: progress, Nap: s.Nap,
+		Workers: m.Workers, For: m.For, Pause: m.Pause, Progress: progress, Nap: s.Nap,
 	}
 	if len(m.Stages) > 0 {
 		if err := s.setSchedule(&o, m); err != nil {

@@ -60,6 +60,7 @@ type Options struct {
 	// model's duration, without the warm-up.
 	Workers int
 	For     time.Duration
+	Pause   time.Duration // of a worker of the closed model, after each iteration
 
 	// Progress is called periodically, from one goroutine. It may be nil.
 	Progress func(Progress)

@@ -44,6 +44,10 @@ func (r *runner) runClosedModel(ctx context.Context) {
 			for now := r.now(); now < end && ctx.Err() == nil; {
 				iteration := source.Next()
 				now = w.runIteration(ctx, now, &iteration)
+				if r.o.Pause > 0 {
+					wait.For(ctx, min(r.o.Pause, end-now))
+					now = r.now()
+				}
 			}
 		})
 	}

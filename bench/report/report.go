@@ -144,6 +144,8 @@ type jsonCell struct {
 	Spread float64   `json:"spread"`
 	Ratio  float64   `json:"ratio"` // to the first subject
 	P      float64   `json:"p"`
+	Paired float64   `json:"paired_ratio"`
+	Margin float64   `json:"paired_margin"`
 }
 
 type jsonRun struct {
@@ -219,7 +221,8 @@ func (r *Report) JSON(w io.Writer) error {
 	for _, row := range append(bench.Table(r.Standings), bench.KindTable(r.Standings)...) {
 		for i, c := range row.Cells {
 			s.Table[row.Figure.Unit] = append(s.Table[row.Figure.Unit],
-				jsonCell{r.Standings[i].Name, append([]float64{}, c.Values...), c.Median, c.Spread, c.Ratio, c.P})
+				jsonCell{r.Standings[i].Name, append([]float64{}, c.Values...), c.Median, c.Spread, c.Ratio, c.P,
+					c.Paired, c.Margin})
 		}
 	}
 	for _, entry := range r.Steps {

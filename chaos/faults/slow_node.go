@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/lockstepdb/lockstep/chaos/internal/syncdelay"
+	"github.com/lockstepdb/lockstep/internal/harness/syncdelay"
 	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -70,6 +71,17 @@ func (t *testbed) printComparison(valid bool) {
 		"~ marks a ratio that may be chance (Mann-Whitney test, p >= 0.05). CPU time is per operation.\n"+
 		"Compare the %s: among this many other figures, one in twenty looks significant by chance.\n",
 		bench.Primary(&t.model).Name)
+	rows := append(bench.Table(t.report.Standings), bench.KindTable(t.report.Standings)...)
+	shown := regexp.MustCompile(`(throughput|p50|p99|servers' CPU|written to disk|log syncs)$`)
+	for i, s := range t.subjects[1:] {
+		fmt.Fprintf(t.out, "\n%s / %s: geometric mean of the rounds' ratios, with its 95%% confidence interval\n",
+			s.Name, t.subjects[0].Name)
+		for _, row := range rows {
+			if c := row.Cells[i+1]; c.Paired > 0 && shown.MatchString(row.Figure.Name) {
+				fmt.Fprintf(t.out, "  %-16s %5.2f ±%.2f\n", row.Figure.Name, c.Paired, c.Margin)
+			}
+		}
+	}
 }
 
 // printEtcdRatios compares Lockstep with etcd where both were called through etcd's API.

@@ -33,7 +33,7 @@ type subcommand struct {
 
 // subcommands has, by name, the function that defines a subcommand's flags and defaults.
 var subcommands = map[string]func(*testbed) subcommand{
-	"run": runOnce, "sweep": sweep, "compare": compare,
+	"run": runOnce, "sweep": sweep, "compare": compare, "slow-compare": slowCompare,
 	"failover": asSubcommand(failover), "restart": asSubcommand(restart), "memory": asSubcommand(memory),
 	"watch": asSubcommand(watch), "leases": asSubcommand(leases), "stalls": asSubcommand(stalls),
 	"size": asSubcommand(size), "kubernetes": asSubcommand(kubernetes),
@@ -64,6 +64,9 @@ type settings struct {
 	fillsStores, startsStores bool
 	// check records each store's history and checks it for linearizability.
 	check bool
+	// Only slowCompare sets these, and its flags describe them.
+	syncDelay, roundTrip time.Duration
+	atFollower           bool
 
 	// binary is the executable that runs the nodes. command is the line that repeats the run.
 	binary, command string
@@ -83,6 +86,7 @@ func Define(name string, flags *pflag.FlagSet) func(ctx context.Context, command
 		model:    bench.Model{Arrivals: load.Poisson, InFlight: 4096, Workers: 1, For: time.Second},
 	}}
 	c := subcommands[name](t)
+	hint := strings.Replace("see `lockstep bench "+name+" --help`", "lockstep bench slow-", "slowbench ", 1)
 	return func(ctx context.Context, command string, out, errs io.Writer) error {
 		t.out, t.errs, t.line = out, errs, progress.NewLine(errs)
 		t.program = strings.TrimSuffix(command, " bench "+name)
@@ -91,7 +95,7 @@ func Define(name string, flags *pflag.FlagSet) func(ctx context.Context, command
 			err = c.validate()
 		}
 		if err = cmp.Or(err, t.validate()); err != nil {
-			return exit.Wrap(exit.Usage, fmt.Sprintf("see `lockstep bench %s --help`", name), err)
+			return exit.Wrap(exit.Usage, hint, err)
 		}
 		return t.use(ctx, c.run)
 	}
@@ -146,7 +150,8 @@ func (t *testbed) complete(command string) (err error) {
 	if t.subjects, err = parseSubjects(t.arguments); err != nil {
 		return err
 	}
-	t.binary, err = os.Executable()
+	own, err := os.Executable()
+	t.binary = cmp.Or(t.binary, own)
 	return err
 }
 

@@ -65,8 +65,12 @@ func (t *testbed) startStore(ctx context.Context, s *subject) (err error) {
 	if !st.server.Stores() {
 		nodes = 1
 	}
+	links := cluster.Direct()
+	if t.syncDelay > 0 || t.roundTrip > 0 {
+		links = nil // the default has proxies, and a thread for each node
+	}
 	st.cluster, err = cluster.Start(cluster.Options{Driver: st.driver, Nodes: nodes, Dir: st.dir,
-		Links: cluster.Direct(), Ended: func(c *cluster.Cluster, slot int, e cluster.Ending) {
+		Links: links, PrepareThread: t.delaySyncs, Ended: func(c *cluster.Cluster, slot int, e cluster.Ending) {
 			t.abort(newNodeExitError(s.Name, slot, e, c.Log(slot)))
 		}})
 	if err != nil {
@@ -77,7 +81,8 @@ func (t *testbed) startStore(ctx context.Context, s *subject) (err error) {
 	if err := st.cluster.Await(ctx, "the new cluster", st.cluster.AllReady); err != nil {
 		return fmt.Errorf("%w; see the nodes' logs in %s", err, st.dir)
 	}
-	for _, a := range st.cluster.Addresses() {
+	for node := 1; node <= nodes; node++ {
+		a := st.cluster.Place(node).Listen // clients bypass the proxies
 		if st.server == benchdriver.LockstepEtcd {
 			a.GRPC = a.Etcd
 		} else if st.server != benchdriver.Lockstep {
@@ -87,7 +92,14 @@ func (t *testbed) startStore(ctx context.Context, s *subject) (err error) {
 		}
 		st.addresses = append(st.addresses, benchdriver.Address{HTTP: a.HTTP, GRPC: a.GRPC})
 	}
-	return nil
+	if t.atFollower {
+		leader := st.Leader(ctx)
+		if leader == 0 || nodes == 1 {
+			return errors.New("--at-follower: the store has no follower, or does not report its leader")
+		}
+		st.addresses = []benchdriver.Address{st.addresses[leader%nodes]}
+	}
+	return st.cluster.Network().Set(t.peerDelays())
 }
 
 // recordEngine asks the nodes of s for their engine, since they may run another binary. It records

@@ -23,6 +23,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/lockstepdb/lockstep/bench/internal/experiment"
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/spf13/pflag"
@@ -38,6 +39,7 @@ combination in --out, so a part can be measured again. Flags after -- go to ` + 
   make bench-slow ARGS="--rows sync-300ms,delay --roles leader --nodes 3 --stores lockstep"
   make bench-slow ARGS="--rows loss --for 1m -- --rate 1000"
   make bench-slow ARGS="--no-run --markdown"
+  make bench-slow ARGS="compare --help"
 
 Exit codes: 0 Lockstep met the goals; 1 a check failed; 2 a run is missing or proved nothing; 3 Lockstep missed a goal.
 
@@ -63,6 +65,9 @@ func main() {
 }
 
 func execute(ctx context.Context, args []string, out, progress io.Writer) error {
+	if len(args) > 0 && args[0] == "compare" {
+		return compare(ctx, args[1:], out, progress)
+	}
 	cells, err := allCells()
 	if err != nil {
 		return err
@@ -93,6 +98,17 @@ func execute(ctx context.Context, args []string, out, progress io.Writer) error 
 		return exit.New(exit.Undecided, "", "interrupted: measure the missing rows with --rows")
 	}
 	return cmp.Or(err, exitError(selected))
+}
+
+// compare runs `lockstep bench compare` with further flags for slow disks, links and clients.
+func compare(ctx context.Context, args []string, out, progress io.Writer) error {
+	f := pflag.NewFlagSet("slowbench compare SUBJECT...", pflag.ExitOnError)
+	f.String("out", filepath.Join("reports", "bench"), "directory for the results")
+	f.String("peer-transport", "", "what carries messages between the nodes: grpc or direct")
+	f.Bool("json", false, "print JSON")
+	run := experiment.Define("slow-compare", f)
+	_ = f.Parse(args) // it exits after an error
+	return run(ctx, "go run ./bench/internal/slowbench compare", out, progress)
 }
 
 // parseFlags returns the options, and the cells that the flags select.

@@ -58,6 +58,8 @@ func TestSloppyFlags(t *testing.T) {
 		"--rows slow": "use some of sync-30ms", "--rows=": "select nothing", "--nodes 4": "3, 5", "delay": "--rows",
 		"--rows saturated --nodes 5": "select nothing", "--for 0s": "1s or more", "--json --markdown": "not both",
 		"--no-run --out " + t.TempDir(): "no results",
+		"compare --sync-delay -1s":      "negative; see `slowbench compare", "compare --pause 1ms --rate 5": "not both",
+		"compare etcd@127.0.0.1:1": "running store",
 	} {
 		err := execute(t.Context(), strings.Fields(args), io.Discard, io.Discard)
 		require.ErrorContains(t, err, want, args)
@@ -123,6 +125,31 @@ func TestRealRuns(t *testing.T) {
 			page, err := os.ReadFile(c.Page)
 			require.NoError(t, err)
 			require.Contains(t, string(page), "of the slow nodes")
+		})
+	}
+}
+
+// Only lower bounds hold on a busy machine. A put at a follower takes two round trips.
+func TestCompareDelays(t *testing.T) {
+	program, err := binary.Path(t.TempDir())
+	require.NoError(t, err)
+	for flags, least := range map[string]time.Duration{
+		"--sync-delay 30ms --nodes 1": 30 * time.Millisecond, "--round-trip 30ms --at-follower": 60 * time.Millisecond,
+	} {
+		t.Run(flags, func(t *testing.T) {
+			var out bytes.Buffer
+			err := execute(t.Context(), append(strings.Fields(
+				"compare lockstep-etcd --keys 1 --workers 1 --for 50ms --warmup 0s --timeout 1m --json "+flags),
+				"--binary", program, "--out", t.TempDir()), &out, io.Discard)
+			if err != nil && strings.Contains(err.Error(), "delaying syncs needs") {
+				t.Skip(err)
+			}
+			require.NoError(t, err)
+			var r struct {
+				Figures map[string][]struct{ Median float64 }
+			}
+			require.NoError(t, json.Unmarshal(out.Bytes(), &r))
+			require.Greater(t, r.Figures["p50-ns/op"][0].Median, .98*float64(least))
 		})
 	}
 }

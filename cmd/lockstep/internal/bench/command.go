@@ -112,7 +112,7 @@ It exits with code 3 if no rate passes, or if the highest is below --throughput-
 		Short: "Measure several stores in turns",
 		Args:  cli.Args(1, -1),
 		Long: `Measure several stores in turns, so that all have the same conditions: A B C, C B A, and so on. It prints medians, their ratio to those
-of the first store, and which differences may be chance.
+of the first store, and which differences may be chance. Then it prints the geometric mean of the rounds' ratios, with its 95% interval.
 
 It exits with code 3 if a store is slower than the first by more than --slower-max and more than chance. That compares throughput, or with
 --rate the p99, in which failed and dropped operations count as the slowest.`,
@@ -152,8 +152,9 @@ overwrite the keys. A store that keeps the old values grows until its history re
 		Use:   "watch [SUBJECT...]",
 		Short: "Measure how soon watchers get changes, and what they cost others",
 		Args:  cli.Args(0, -1),
-		Long: `Measure three things of each store: writes per second alone, and with --others watchers of keys that are never written, in turns; at half
-of that rate the time from a write's acknowledgement until a watcher has it; and the time until all --watchers of one key have a write.
+		Long: `Measure three things of each store: writes per second alone, and with --others watchers of keys that are never written, in turns; the time
+from a write's acknowledgement until a watcher has it; and the time until all --watchers of one key have a write. For the second, all
+stores get the same rate: half of the slowest store's writes per second.
 If a watcher gets a write before its client gets the acknowledgement, the delay counts as 0.`,
 		Example: `  lockstep bench watch
   lockstep bench watch lockstep-grpc etcd --watchers 5000`,
