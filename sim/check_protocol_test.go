@@ -211,6 +211,16 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			require.Nil(t, w.failure)
 			w.stepWithMessage(l, answer)
 		}},
+		{"read", "committed before the request", func(w *World, l, f *process, last cluster.Marks) {
+			context := &raftpb.Entry{Data: []byte("a context")}
+			request := message(raftpb.MsgReadIndex, f.number, l.number, 0, 0, context)
+			response := message(raftpb.MsgReadIndexResp, l.number, f.number, last.Term, 0, context)
+			response.Index = new(w.checks.commitIndex())
+			w.checks.checkReadIndexMessages(l, []*raftpb.Message{request, response})
+			require.Nil(t, w.failure)
+			*response.Index--
+			w.checks.checkReadIndexMessages(l, []*raftpb.Message{response})
+		}},
 		{"service", "no node has taken", func(w *World, l, f *process, last cluster.Marks) {
 			w.healed, l.role.State, w.availability.stalledSince = false, cluster.Follower, -1e12
 			onAvailabilityCheck(w, nil)

@@ -20,9 +20,12 @@ type safetyChecker struct {
 	chains map[logPosition]uint64
 	// committed is the committed log, by index. No node may ever commit a different entry.
 	committed []committedEntry
-	model     model.Store
-	views     []logView // by process number-1
-	bounds    boundsChecker
+	// committedAtRequest holds the commit index when each MsgReadIndex was sent, by its context.
+	committedAtRequest map[string]uint64
+
+	model  model.Store
+	views  []logView // by process number-1
+	bounds boundsChecker
 	// reasonsChecked is set for each cluster.Reason that checkReason has seen.
 	reasonsChecked [256]bool
 
@@ -75,6 +78,7 @@ const foundingChain = 1
 func (c *safetyChecker) init(w *World) {
 	c.w, c.leaders, c.hashes, c.chains = w, map[uint64]uint64{}, make(map[uint64]uint64, len(w.plan.Operations)),
 		make(map[logPosition]uint64, len(w.plan.Operations))
+	c.committedAtRequest = map[string]uint64{}
 	c.views = make([]logView, w.plan.Nodes+w.plan.Spares)
 	c.committed = make([]committedEntry, cluster.FoundingIndex+1, 512)
 	c.committed[cluster.FoundingIndex] = committedEntry{id: entryID{term: cluster.FoundingTerm}, chain: foundingChain}
@@ -176,6 +180,7 @@ func (c *safetyChecker) checkStep(p *process, e *cluster.Effects) {
 			c.checkCommitTerm(p, v, &s)
 		}
 	}
+	c.checkReadIndexMessages(p, e.Messages)
 	c.checkStepDurable(p, v, e, &s)
 	c.bounds.checkStep(p, v, e, &s)
 	c.checkApply(p, v, &s)

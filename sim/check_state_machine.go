@@ -5,6 +5,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/internal/model"
 	"github.com/lockstepdb/lockstep/sim/trace"
+	"go.etcd.io/raft/v3/raftpb"
 )
 
 // checkApply verifies that a node's applied index never decreases and stays within its commit
@@ -107,5 +108,23 @@ func (c *safetyChecker) checkReadIndex(p *process, r *request, index uint64) {
 	if index < r.committed {
 		c.w.fail("read", "n%d answers a read at index %d, but entry %d was committed before the read",
 			p.number, index, r.committed)
+	}
+}
+
+// checkReadIndexMessages verifies that the read index for a follower covers every entry that any
+// node had committed when the follower asked. Reads are linearizable, and a read may have arrived
+// just before that request. Unlike checkReadIndex, this also notices an index that is too low if
+// the follower happens to have applied more, or asks only for its readiness check.
+func (c *safetyChecker) checkReadIndexMessages(p *process, messages []*raftpb.Message) {
+	for _, m := range messages {
+		switch m.GetType() {
+		case raftpb.MsgReadIndex:
+			c.committedAtRequest[string(m.GetEntries()[0].GetData())] = c.commitIndex()
+		case raftpb.MsgReadIndexResp:
+			if least := c.committedAtRequest[string(m.GetEntries()[0].GetData())]; m.GetIndex() < least {
+				c.w.fail("read", "n%d gives n%d the read index %d, but entry %d was committed before the request",
+					p.number, cluster.NodeNumber(m.GetTo()), m.GetIndex(), least)
+			}
+		}
 	}
 }

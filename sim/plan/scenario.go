@@ -14,6 +14,7 @@ type workloadWindow struct {
 	at, length  Duration
 	staleLeader bool // nearly all operations are reads at a leader that may be deposed
 	writes      bool // nearly all operations are writes at a leader that may be deposed
+	reader      int  // if not 0, nearly all operations are reads at this node
 }
 
 // drawFocusedPlan repeats the scenarios of one theme, such as membership churn or snapshot
@@ -33,7 +34,11 @@ func (d *generator) drawFocusedPlan() {
 		n.ElectionTicks = 5
 		n.HeartbeatTicks = min(n.HeartbeatTicks, 2)
 	}
-	scenarios, apart := themes[d.Below(len(themes))]()
+	theme := themes[d.Below(len(themes))]
+	if d.fork("follower reads").Below(5) == 0 {
+		theme = d.followerReads
+	}
+	scenarios, apart := theme()
 	election := d.electionTimeout()
 	last := d.p.Safety - 3*election
 	for at := 2*election + d.duration(0, election); at <= last; at += apart + d.duration(0, apart/2) {
@@ -96,6 +101,8 @@ func (d *generator) placeInWindow(o *Operation) {
 	switch {
 	case s.staleLeader && d.Below(8) > 0:
 		o.Do, o.Node, o.Target = GetFollower, 0, Deposed
+	case s.reader != 0 && d.Below(8) > 0:
+		o.Do, o.Node = GetFollower, s.reader
 	case s.writes && d.Below(8) > 0:
 		if o.Node, o.Target = 0, Deposed; o.Do.isRead() {
 			o.Do = Put

@@ -1,7 +1,8 @@
 package plan
 
-// The scenarios in this file send reads to a leader that is deposed or has just been elected. They
-// find the planted bugs lease-over-a-pause, vote-without-patience and read-in-new-term.
+// The scenarios in this file send reads to a leader that is deposed or has just been elected, or to
+// its follower. They find the planted bugs lease-over-a-pause, vote-without-patience,
+// read-in-new-term and read-without-round-*.
 
 // leaderLeaseReads sets up a plan that tests reads under a leader lease. It returns the scenarios
 // to repeat and the least time between two of them.
@@ -76,4 +77,33 @@ func (d *generator) restartUnderLoad(at, election Duration) {
 	d.addFault(Fault{At: at, For: d.duration(0, election/4), Do: pick(d, Crash, Crash, Stop), Node: Leader})
 	d.addWindow(at-election/2, election/2)
 	d.addWindow(at, 3*election)
+}
+
+// followerReads sets up a plan in which node 4 serves reads, and is no quorum together with the
+// leader: first it is the learner of three voters, and then one of four and of five voters. It
+// returns the scenarios to repeat and the least time between two of them.
+func (d *generator) followerReads() ([]scenario, Duration) {
+	d.p.Nodes, d.p.Spares = 3, 2
+	n := &d.p.Node
+	n.ElectionTicks, n.HeartbeatTicks = min(n.ElectionTicks, 5), min(n.HeartbeatTicks, 2)
+	n.LeaseReads = false // a leader lease would limit the drift of clocks
+	d.useManyClients()
+	election := d.electionTimeout()
+	for _, spare := range []int{4, 5} {
+		d.addMemberChange(2*election, AddMember, spare, 3, election)
+		d.addMemberChange(d.p.Safety*2/5, Promote, spare, 4, 2*election)
+	}
+	return []scenario{d.cutOffWithFollower}, 4 * election
+}
+
+// cutOffWithFollower makes a founding node the leader, and cuts it off together with node 4. The
+// leader's clock is slow, so it still leads when the others have elected its successor. The
+// parameter election is the election timeout.
+func (d *generator) cutOffWithFollower(at, election Duration) {
+	leader := 1 + d.Below(3)
+	others := []int{1 + leader%3, 1 + (leader+1)%3, 5}
+	d.addMemberChange(at-election/2, Transfer, leader, 1, 0)
+	d.addFault(Fault{At: at, For: 3 * election, Do: Drift, Node: Number(leader), PPM: -400_000})
+	d.addFault(Fault{At: at, For: 3 * election, Do: Partition, Groups: [][]int{{leader, 4}, others}})
+	d.windows = append(d.windows, workloadWindow{at: at + election, length: 2 * election, reader: 4})
 }
