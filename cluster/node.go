@@ -317,6 +317,7 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 		n.attachSamples(m)
 	}
 	n.shortenProbe(m)
+	n.reportCommit(m)
 	if m.GetType() == raftpb.MsgPreVote && (!n.canLead() || n.defersCampaign()) || n.canSkipCommitNotice(m) {
 		return
 	}
@@ -429,7 +430,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 		n.noteFitness(m)
 		n.onLogCheckRequest(m)
 	case raftpb.MsgReadIndex:
-		take = n.canAnswerReadIndex()
+		take = n.canAnswerReadIndex() && !n.answerWithoutRound(m)
 	case raftpb.MsgSnap:
 		take = n.stageSnapshot(m, staged) && n.adoptSamples(m)
 	case MsgHealth:

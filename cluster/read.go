@@ -87,8 +87,8 @@ func (n *Node) startReads() bool {
 }
 
 // startReadIndexRound moves the waiting linearizable reads into a new ReadIndex round, in which
-// raft confirms with a quorum that this node's leader still leads. The round's context is unique,
-// so that a late response to an earlier round is not mistaken for it.
+// a quorum confirms that this node's leader still leads (see also follower_read.go). The round's
+// context is unique, so that a late response to an earlier round is not mistaken for it.
 func (n *Node) startReadIndexRound() {
 	r := &n.reads
 	r.rounds++

@@ -30,8 +30,8 @@ type readiness struct {
 }
 
 // These bound a readiness check's duration and set the interval between checks, in election
-// timeouts. A check costs two small messages and a round of heartbeats, a fraction of what an idle
-// cluster sends anyway.
+// timeouts. A check costs two small messages and at most a round of heartbeats, a fraction of what
+// an idle cluster sends anyway.
 const (
 	readyTimeoutElections  = 2
 	readyIntervalElections = 4

@@ -4,7 +4,7 @@ version: 1
 seed: 2
 profile: standard
 nodes: 2
-safety: 846ms
+safety: 2.645s
 liveness: 60s
 node:
   tick: 50ms
@@ -28,6 +28,6 @@ clients:
   attempt: 2s
   deadline: 6s
 faults:
-  - {at: 630ms, for: 180ms, do: slow, node: "2", latency: 50ms}
+  - {at: 2.421033s, for: 123ms, do: slow, node: "2", latency: 100ms}
 operations:
-  - {at: 640ms, client: 1, do: get, key: k1, number: 1}
+  - {at: 2.45s, client: 1, do: get, key: k1, number: 1}

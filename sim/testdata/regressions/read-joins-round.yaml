@@ -1,34 +1,36 @@
 # With the bug read-joins-round of sim/bugs (a read joins the round that is under way)
-# this life fails the check "read".
+# this run fails the check "read".
 version: 1
-seed: 248
+seed: 5
 profile: standard
-nodes: 2
-safety: 15ms
+nodes: 3
+safety: 749ms
 liveness: 60s
 node:
   tick: 100ms
-  election_ticks: 10
+  election_ticks: 5
   heartbeat_ticks: 1
   request_ticks: 50
   snapshot_entries: 1000
   tail_entries: 1000
   segment_bytes: 65536
+  founding_version: 4
+  knobs:
+    probe_bytes: 75
 network:
   latency_min: 500us
-  latency_max: 5ms
+  latency_max: 20ms
+  ordered: true
 disk:
-  sync_min: 100us
-  sync_max: 40ms
+  sync_min: 1ms
+  sync_max: 1ms
 clients:
-  count: 3
-  pipeline: 8
-  sessions: true
+  count: 1
+  pipeline: 1
+  sessions: false
   attempt: 2s
-  deadline: 10s
+  deadline: 6s
+  watchers: 8
 faults: []
 operations:
-  - {at: 20.45s, client: 1, do: put, key: k1, number: 1}
-  - {at: 20.45s, client: 3, do: put, key: k1, number: 2}
-  - {at: 20.497s, client: 3, do: get-at, key: k1, node: 1, number: 3}
-  - {at: 20.508s, client: 2, do: get, key: k1, number: 4}
+  - {at: 0s, client: 1, do: list, key: k1, number: 1}
