@@ -33,8 +33,8 @@ type pendingAppend struct {
 }
 
 // appendQueue holds the appends that the driver is writing, oldest first. Its length is bounded
-// indirectly: a leader stops proposing at Config.AppendsInflightMax, and a follower is limited by
-// its leader's InflightMax and InflightBytesMax.
+// indirectly: a leader stops proposing (see canPropose), and a follower is limited by its leader's
+// InflightMax and InflightBytesMax.
 type appendQueue struct {
 	pending     []pendingAppend
 	since       uint64 // tick at which pending[0] became the oldest pending append

@@ -63,10 +63,13 @@ type Config struct {
 	// default 64 MiB.
 	PendingBytesMax int
 	// AppendsInflightMax controls batching (group commit): new proposals wait while this many
-	// batches are not applied, or not durable on this node; default 2. A low value gives larger and
-	// cheaper batches, and a high value lower latency on a slow network. The last of these batches
-	// also waits until it is as large as the others.
+	// batches are not applied, or not durable on this node. A low value gives larger and cheaper
+	// batches, and a high value lower latency on a slow network. By default two batches may wait
+	// for the disk, and between 2 and 128 for their commit, depending on the round trip.
 	AppendsInflightMax int
+	// Wakes says that the driver performs Effects.WakeNanos. Under a heavy load, writes then wait
+	// up to 2 ms for others, so that they share a batch; see batching.go.
+	Wakes bool
 
 	// SnapshotEntries and SnapshotBytes start a snapshot once this many entries, or bytes of
 	// entries, were applied since the last one. The defaults are 1,000,000 and 256 MiB (or a
@@ -145,7 +148,7 @@ type Config struct {
 
 // WithDefaults returns c with zero fields replaced by their defaults. SnapshotEntries,
 // SnapshotBytes, TailEntries and TailBytes stay zero, because their defaults depend on the size of
-// the store.
+// the store. So does AppendsInflightMax, whose default depends on the round trip.
 func (c Config) WithDefaults() Config {
 	c.TickNanos = cmp.Or(c.TickNanos, 50e6)
 	c.ElectionTicks = cmp.Or(c.ElectionTicks, 10)
@@ -161,7 +164,6 @@ func (c Config) WithDefaults() Config {
 	c.ApplyBytesMax = cmp.Or(c.ApplyBytesMax, 2<<20)
 	c.PendingMax = cmp.Or(c.PendingMax, 65536)
 	c.PendingBytesMax = cmp.Or(c.PendingBytesMax, 64<<20)
-	c.AppendsInflightMax = cmp.Or(c.AppendsInflightMax, 2)
 	c.SnapshotRetryTicks = cmp.Or(c.SnapshotRetryTicks, 200)
 	c.MaintainSteps = cmp.Or(c.MaintainSteps, 256)
 	c.LeaseDriftNanos = cmp.Or(c.LeaseDriftNanos, c.TickNanos*int64(c.ElectionTicks)/8)
@@ -202,7 +204,7 @@ func (c *Config) validateBounds() error {
 	}{
 		{"RequestTicks", c.RequestTicks}, {"ReadRetryTicks", c.ReadRetryTicks}, {"EntryBytesMax", c.EntryBytesMax},
 		{"EntryCommandsMax", c.EntryCommandsMax}, {"InflightMax", c.InflightMax}, {"PendingMax", c.PendingMax},
-		{"PendingBytesMax", c.PendingBytesMax}, {"AppendsInflightMax", c.AppendsInflightMax},
+		{"PendingBytesMax", c.PendingBytesMax}, {"AppendsInflightMax", cmp.Or(c.AppendsInflightMax, 1)},
 		{"SnapshotRetryTicks", c.SnapshotRetryTicks}, {"MaintainSteps", c.MaintainSteps},
 	} {
 		if bound.value < 1 {

@@ -47,8 +47,18 @@
 //
 // # Rejected alternatives
 //
-//   - One batch in flight instead of two: it gained nothing measurable, and writes between distant
-//     sites would wait for a second round trip.
+//   - One batch in flight between near nodes, instead of two: it gained nothing measurable.
+//   - Letting batches wait under any load: it nearly doubled the p99 at 500 writes a second.
+//   - A fixed, high limit of batches in flight: a leader that is cut off would append all writes,
+//     and could no longer refuse them. Deriving the limit from the tick would make it a setting.
+//   - Spacing the batches between distant nodes evenly in time: clients that wait for their replies
+//     then form groups that each wait for their turn.
+//   - Sending rarely to the follower that the quorum does not need: it saves up to a quarter of the
+//     CPU time, but doubles the p99 of that follower's watchers, and a stall of the other follower
+//     would delay commits.
+//   - Delaying commit notices by milliseconds, and not acknowledging them: no measurable gain.
+//   - Answering a follower's read without sending it the commit index: the read would wait for the
+//     next write, because the leader drops commit notices while entries are in flight.
 //   - Forwarding reads from a follower with a slow disk: that needs a path for each kind of read,
 //     loads the leader, and leaves watches waiting. The follower applies without its disk instead.
 //     Its reads still wait for up to three syncs after a change of leader or members, or a lost
@@ -67,8 +77,9 @@
 // # Files
 //
 //	node, event, effects, config, status*  the Node and its interface
-//	proposal, append, apply                the path of a write
-//	read, leader_lease, readiness          linearizable reads
+//	proposal, batching, append, apply      the path of a write
+//	read, follower_read, leader_lease      linearizable reads
+//	readiness                              whether the node can serve
 //	stalled_leader, forward_link           links that fail while heartbeats pass
 //	tick, log_time                         timers, and the replicated clock that expires leases
 //	log_cache, log_retention               the log entries that are held in memory

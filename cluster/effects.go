@@ -49,6 +49,10 @@ type Effects struct {
 	// More asks for another Step soon, even without events, because this Step reached a bound on
 	// its work.
 	More bool
+	// WakeNanos, if above 0, asks for another Step with an EventTick after that time, even without
+	// other events. Each Step replaces the request of the one before. It is set only with
+	// Config.Wakes.
+	WakeNanos int64
 	// Fatal means that the node cannot continue. The driver must stop at once and report the error.
 	Fatal error
 }

@@ -154,10 +154,10 @@ func TestFollowerReadLearnsTheCommitIndexAtOnce(t *testing.T) {
 			s := newScenario(t, 3, nil)
 			s.campaign(1)
 			s.put(1, 10, "committed")
+			s.persistFirst(1, 1)
 			s.put(1, 11, "in flight")
 			s.deliverAll(1, 2, raftpb.MsgApp)
 			s.deliverAll(1, 3, raftpb.MsgApp)
-			s.persistFirst(1, 1)
 			s.persistFirst(3, 1)
 			s.deliverAll(3, 1, raftpb.MsgAppResp)
 			if c.synced {

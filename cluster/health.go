@@ -37,6 +37,9 @@ type health struct {
 	commits    delayWindow
 	timedIndex uint64
 	timedSince int64
+	// timedDurableAt is when that entry became durable on this node, or else the current time.
+	timedDurable   bool
+	timedDurableAt int64
 
 	slow         []slowVerdict // by id
 	shedding     loadShedding
@@ -112,12 +115,17 @@ func (n *Node) noteRequest() {
 // timeCommit measures, at the end of a leader's Step, how long entries take to commit.
 func (n *Node) timeCommit() {
 	h := &n.health
+	if !h.timedDurable {
+		h.timedDurable, h.timedDurableAt = n.log.lastDurable >= h.timedIndex, n.clock.now
+	}
 	if h.timedIndex != 0 && n.commit >= h.timedIndex {
 		h.commits.observe(n.clock.now-h.timedSince, n.config.intervalNanos())
+		n.proposals.policy.onCommit(n.clock.now - h.timedDurableAt)
 		h.timedIndex = 0
 	}
 	if h.timedIndex == 0 && len(n.effects.Appends) > 0 && len(n.effects.Appends[0].Entries) > 0 {
 		h.timedIndex, h.timedSince = n.effects.Appends[0].Entries[0].GetIndex(), n.clock.now
+		h.timedDurable = false
 	}
 }
 

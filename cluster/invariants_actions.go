@@ -120,7 +120,8 @@ func (n *Node) assertMayPropose(commands []queuedProposal) {
 	invariant.Assert(p.largeDelete.term != n.term, "no entry follows the pending large delete of term %d", n.term)
 	invariant.Assert(p.confChangeTerm != n.term || !p.confChangeBlocks,
 		"no entry of term %d follows a pending removal from an even number of voters", n.term)
-	invariant.Assert(max(len(p.inflight), n.appends.withEntries) < c.AppendsInflightMax,
+	invariant.Assert(n.appends.withEntries < cmp.Or(c.AppendsInflightMax, batchesPerDepth) &&
+		len(p.inflight) < cmp.Or(c.AppendsInflightMax, batchesPerDepth*pipelineDepthMax),
 		"%d batches and %d appends in flight leave room for another", len(p.inflight), n.appends.withEntries)
 	bytes, work, ranges := 0, 0, 0
 	for _, q := range commands {
@@ -134,13 +135,14 @@ func (n *Node) assertMayPropose(commands []queuedProposal) {
 
 // assertProposed checks that queued commands have a reason to wait, unless some were proposed.
 func (n *Node) assertProposed(proposed bool) {
-	p, most := &n.proposals, n.config.AppendsInflightMax
+	p, least := &n.proposals, min(cmp.Or(n.config.AppendsInflightMax, batchesPerDepth), batchesPerDepth)
 	if !invariant.Enabled() || proposed || len(p.queue) == 0 || n.failed != nil {
 		return
 	}
 	blocked := n.transfer.active || n.applies.term != n.term || max(p.confChangeTerm, p.largeDelete.term) == n.term
-	full := n.appends.withEntries >= most || len(p.inflight) == most || (p.batchLimit.congested && len(p.inflight) >= 2)
-	small := len(p.inflight) == most-1 && len(p.queue)*len(p.inflight) < p.open
+	full := max(len(p.inflight), n.appends.withEntries) >= least
+	timed := n.effects.WakeNanos > 0 && n.clock.now+n.effects.WakeNanos <= p.queue[0].arrived+batchWaitNanos
+	small := timed || min(len(p.inflight), n.appends.withEntries) > 0
 	deferred := p.deferLarge && n.effects.More && n.isLarge(&p.queue[0])
 	invariant.Assert(blocked || full || small || deferred,
 		"%d commands have a reason to wait, with %d in %d batches in flight", len(p.queue), p.open, len(p.inflight))

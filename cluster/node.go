@@ -365,6 +365,7 @@ func (n *Node) onRole(soft *raft.SoftState) {
 		n.onLostLeadership()
 	}
 	n.proposals.inflight, n.proposals.batchLimit = nil, batchLimit{}
+	n.proposals.policy = batchPolicy{lastArrival: n.clock.now}
 	n.stall.onRole(next, n.clock.ticks)
 	n.leaderLease.invalidate()
 	n.restartReads()

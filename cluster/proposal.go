@@ -58,9 +58,10 @@ type proposalQueue struct {
 	pending     []pendingProposal
 	next        uint64 // sequence number of the next command, from 1
 	batches     []proposedBatch
-	// inflight holds at most AppendsInflightMax batches of the current term. A batch stays even if
-	// its callers have given up, because it still occupies the links and disks.
+	// inflight holds the batches of the current term, as many as canPropose allows. A batch stays
+	// even if its callers have given up, because it still occupies the links and disks.
 	inflight   []inflightBatch
+	policy     batchPolicy
 	batchLimit batchLimit
 	overload   overload.Detector // needs no reset for a new term: it ends by itself
 	open       int               // number of pending proposals without a reply
@@ -101,6 +102,7 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	p.queue = append(p.queue, q)
 	p.queuedBytes += q.memory()
 	p.growth += q.growth
+	p.policy.onArrival(n.clock.now, len(p.queue)+p.open)
 	n.assertAdmitted(&q)
 	if n.isLarge(&q) {
 		n.applies.endStep(&n.config)
@@ -196,8 +198,8 @@ func maxGrowth(q *queuedProposal) int64 {
 func (n *Node) deadline() uint64 { return n.clock.ticks + uint64(n.config.RequestTicks) }
 
 // propose batches the queued commands into entries and proposes them together, unless too many
-// batches are in flight. Commands that queue up meanwhile form the next batch, so this group commit
-// needs no timer. It reports whether it proposed anything.
+// batches are in flight, or the commands wait for more (see batching.go). Commands that queue up
+// meanwhile form the next batch. It reports whether it proposed anything.
 func (n *Node) propose() bool {
 	p := &n.proposals
 	waited := p.deferLarge
@@ -215,7 +217,7 @@ func (n *Node) propose() bool {
 	if p.confChangeTerm == n.term && p.confChangeBlocks || !n.canPropose() || n.refuseUpgrades() || len(p.queue) == 0 {
 		return false
 	}
-	if n.isBatchTooSmall() {
+	if n.waitForWrites() {
 		return false
 	}
 	n.prioritizeKeepAlives()
@@ -223,6 +225,7 @@ func (n *Node) propose() bool {
 		p.deferLarge, n.effects.More = true, true
 		return false
 	}
+	p.policy.onProposal(len(p.queue) + p.open)
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID)}
 	taken, bytes, work, first, since := 0, 0, 0, p.next, n.logTime
 	for taken < len(p.queue) && n.batchHasRoom(bytes, work) && !n.largeDeletePending() {
@@ -240,8 +243,7 @@ func (n *Node) propose() bool {
 		n.logTime, p.largeDelete = since, proposedBatch{}
 	}
 	p.reuseEncodeBuffer(n.knobs.EncodeBufferBytes.Or(encodedKeptMax))
-	n.effects.More = n.effects.More || len(p.queue) > 0 && len(p.inflight) < n.config.AppendsInflightMax &&
-		n.appends.withEntries+1 < n.config.AppendsInflightMax
+	n.effects.More = n.effects.More || (len(p.queue) > 0 && n.canPropose())
 	return true
 }
 
@@ -249,26 +251,6 @@ func (n *Node) propose() bool {
 func (n *Node) batchHasRoom(bytes, work int) bool {
 	return bytes < int(n.config.MessageBytesMax) && work < n.knobs.EntryWork.Or(entryWorkMax) &&
 		!n.proposals.batchLimit.isReached(bytes)
-}
-
-// canPropose reports whether the leader may propose another batch: fewer than
-// Config.AppendsInflightMax are in flight (two on congested links), and no large delete is pending.
-func (n *Node) canPropose() bool {
-	p := &n.proposals
-	if n.largeDeletePending() || (p.batchLimit.congested && len(p.inflight) >= 2) {
-		return false
-	}
-	return len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries < n.config.AppendsInflightMax
-}
-
-// isBatchTooSmall reports whether the queued commands should wait, because they would be the last
-// batch that may be in flight and are fewer than the average of the others. A batch costs the same
-// syncs and messages whatever its size. Without this rule, the first command after a large batch
-// would get a batch of its own, and all later commands would wait for the large one to finish.
-func (n *Node) isBatchTooSmall() bool {
-	p := &n.proposals
-	others := len(p.inflight)
-	return others > 0 && others == n.config.AppendsInflightMax-1 && len(p.queue)*others < p.open
 }
 
 // These bound a log entry, in addition to the bounds in Config. A single command that exceeds them

@@ -184,8 +184,8 @@ type Queues struct {
 	Proposals int // writes without a reply; at most Config.PendingMax
 	Reads     int // reads without a reply; at most Config.PendingMax
 	Transfers int // leader transfers without a reply; at most 1
-	// Appends counts the appends that are not durable yet: up to AppendsInflightMax on a leader and
-	// InflightMax on a follower, plus one for each new term or vote.
+	// Appends counts the appends that are not durable yet: up to AppendsInflightMax (by default
+	// two) on a leader and InflightMax on a follower, plus one for each new term or vote.
 	Appends int
 	// Tail counts the entries in memory: up to TailEntries, plus those that are not applied yet, or
 	// that are pinned for a snapshot that is being saved or sent.

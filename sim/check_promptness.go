@@ -79,6 +79,8 @@ type handOver struct {
 const (
 	// wakeNanos is an upper bound on the time that a process takes to wake up.
 	wakeNanos = 100_000
+	// batchWaitNanos is the longest that a leader's writes wait for others.
+	batchWaitNanos = 2_000_000
 	// requestHops is the most hops of a request that waits for no entry: a follower's read waits
 	// for the ReadIndex round in progress and then for its own, and each has four.
 	requestHops = 8
@@ -131,6 +133,12 @@ func (c *promptnessChecker) allow(delay, until int64) {
 
 // allowStep allows for a step that takes time, as far as a step may.
 func (c *promptnessChecker) allowStep(nanos, until int64) { c.allow(min(nanos, c.stepMax), until) }
+
+// allowBatchWait allows for writes that wait for others, for as long as the manual says.
+func (c *promptnessChecker) allowBatchWait(p *process, nanos int64) {
+	wait := p.clock.worldDuration(min(nanos, batchWaitNanos)) + wakeNanos
+	c.allow(wait, c.w.now+wait)
+}
 
 // allowRetryPause allows for requests that were still unsent when their connection broke. They are
 // forwarded again at the first tick after a pause, and a tick is up to one tick late.

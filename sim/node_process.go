@@ -88,6 +88,8 @@ type process struct {
 	answered  int // responses since the last turn began
 	// waking is set while the handling of the replica's inbox (onTurn) is scheduled.
 	waking bool
+	// wakeAt is when the node has asked for a step (cluster.Effects.WakeNanos), by its clock, or 0.
+	wakeAt int64
 	// persistReportAt is when the node learns of the latest durable append.
 	persistReportAt int64
 

@@ -171,6 +171,7 @@ func (p *process) startNode() {
 	p.node, p.machine, p.members, p.role =
 		node, recovered.Machine, recovered.Membership, cluster.Role{Term: recovered.HardState.Term}
 	p.up, p.paused, p.busyNode, p.suspended, p.waking, p.sealed, p.sealAt = true, 0, 0, 0, false, false, 0
+	p.wakeAt = 0
 	p.replica = replica.New(replica.Config{Node: p.id, ElectionNanos: 2 * p.w.electionTimeout()}, node)
 	p.inbox.Knobs = *p.knobs()
 	p.inbox.Open()

@@ -53,6 +53,26 @@ func (p *process) wake(after int64) {
 	p.after(p.cpu.finish(p.w.now+after, 0)-p.w.now, onTurn, nil)
 }
 
+// setWakeTimer carries out cluster.Effects.WakeNanos for a step at the node's time now.
+func (p *process) setWakeTimer(now, nanos int64) {
+	if nanos == 0 {
+		p.wakeAt = 0
+	} else if p.wakeAt != now+nanos {
+		p.wakeAt = now + nanos
+		p.w.promptness.allowBatchWait(p, nanos)
+		p.after(p.clock.worldDuration(nanos)+1, onWakeTimer, p.wakeAt)
+	}
+}
+
+// onWakeTimer starts a turn, unless a later step has replaced the request for it.
+func onWakeTimer(w *World, ev *event) {
+	if p := w.processOf(ev); p.isRunning(ev.b) && ev.arg == any(p.wakeAt) {
+		w.probe(probeBatchWaitEnded)
+		p.wakeAt = 0
+		p.wake(0)
+	}
+}
+
 // onTurn runs one turn of the replica: it steps the node with everything in the inbox.
 func onTurn(w *World, ev *event) {
 	p := w.processOf(ev)
@@ -105,6 +125,7 @@ func (p *process) step(events []cluster.Event) bool {
 		}
 		return false
 	}
+	p.setWakeTimer(events[0].Now, effects.Node.WakeNanos)
 	p.checkReports(marks, events, &effects.Node)
 	if w.contradictions.lost {
 		w.contradictions.checkStep(p, marks.Commit, events, &effects.Node)

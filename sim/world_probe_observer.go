@@ -22,6 +22,7 @@ type observedNode struct {
 	led      bool
 	overlaid bool // keys were written during the snapshot in progress
 	recycled int
+	batches  [2]uint64 // the last indexes of its last two batches as leader, the newest first
 }
 
 func (s *probeObserver) init(w *World) {
@@ -120,6 +121,7 @@ func (s *probeObserver) observeAppends(p *process, e *cluster.Effects) {
 		if e.Appends[i].Snapshot.Index != 0 && waiting+countWithEntries(e.Appends[:i]) > 0 {
 			s.w.probe(probeSnapshotInFlight)
 		}
+		s.observeBatch(p, e.Appends[i].Entries)
 	}
 	if now := countWithEntries(e.Appends); now > 0 && waiting > 0 {
 		s.w.probe(probeAppendsWaited)
@@ -128,6 +130,18 @@ func (s *probeObserver) observeAppends(p *process, e *cluster.Effects) {
 		site.recycled = p.durable.recycled
 		s.w.probe(probeSegmentRecycled)
 	}
+}
+
+// observeBatch records the entries of an append, if they are a leader's batch of writes.
+func (s *probeObserver) observeBatch(p *process, entries []*raftpb.Entry) {
+	if p.role.State != cluster.Leader || len(entries) == 0 || len(entries[0].GetData()) <= kv.BatchHeaderBytesMax {
+		return
+	}
+	batches := &s.node(p).batches
+	if batches[1] > p.node.Marks().Commit {
+		s.w.probe(probeDeepPipeline)
+	}
+	*batches = [2]uint64{entries[len(entries)-1].GetIndex(), batches[0]}
 }
 
 func countWithEntries(appends []cluster.Append) (n int) {

@@ -77,6 +77,10 @@ var (
 		"a leader dropped entries that a member did not have yet")
 	probeRecoveredBacklog = newProbe("started with entries not known to be committed",
 		"a node came back with a log that goes beyond its commit index")
+	probeBatchWaitEnded = newProbe("batch waited in vain",
+		"a leader's timer ended the wait of a batch for more writes")
+	probeDeepPipeline = newProbe("deep pipeline",
+		"a distant leader had more than two batches in flight")
 
 	// Snapshots and backups.
 	probeSnapshotSaved = newProbe("snapshot saved",

@@ -37,6 +37,13 @@
 //   - Syncing within a turn, and GOMAXPROCS=1: a slow disk would delay heartbeats and reads.
 //   - Appending forwarded commands without encoding them again, profile-guided optimization, huge
 //     pages, and gRPC buffers that are not zeroed: each saves at most about 2% of the CPU time.
+//   - Forwarding on the caller's goroutine, and collecting garbage only after 256 MiB: at most 3%.
+//   - O_DIRECT for the log: it writes a third of the bytes, but saves no CPU time, and would be a
+//     path to durability that neither simulator runs.
+//   - HTTP and HTTP/2 servers of our own: bare ones served about half as many puts again as
+//     gRPC's, but without limits, access checks or flow control.
+//   - Skipping net/http's background read: the gain was within the noise, and a client that hangs
+//     up would not be noticed.
 //
 // # Startup
 //

@@ -43,6 +43,8 @@ type loop struct {
 	unready   watch.UnreadyTimeout
 	memberLog memberLog
 	stallLog  stallLog
+	wakeAt    int64 // when wakeTimer fires; 0 if it is stopped
+	wakeTimer *time.Timer
 }
 
 var _ replica.Driver = (*loop)(nil)
@@ -104,6 +106,7 @@ func (l *loop) turn() {
 		if s := l.host.stages; s != nil {
 			s.onStep(&effects.Node, l.replica.Node().Marks().Commit, began)
 		}
+		l.setWakeTimer(now, effects.Node.WakeNanos)
 		effects.CarryOut(l)
 	}
 	l.host.watches.onApplied(l.replica.Node().Machine())
@@ -112,6 +115,24 @@ func (l *loop) turn() {
 	if l.replica.More() {
 		l.host.queue.signal()
 	}
+}
+
+// setWakeTimer carries out cluster.Effects.WakeNanos for a Step at the time now.
+func (l *loop) setWakeTimer(now, nanos int64) {
+	var at int64
+	if nanos > 0 {
+		at = now + nanos
+	}
+	switch {
+	case at == l.wakeAt:
+	case at == 0:
+		l.wakeTimer.Stop()
+	case l.wakeTimer == nil:
+		l.wakeTimer = time.AfterFunc(time.Duration(nanos), l.host.queue.signal)
+	default:
+		l.wakeTimer.Reset(time.Duration(nanos))
+	}
+	l.wakeAt = at
 }
 
 // readClocks returns the monotonic and the wall time, in nanoseconds, for one iteration of the

@@ -34,7 +34,7 @@ func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 	runtime := engine.Runtime{TickNanos: tick, Wake: h.queue.signal, Go: h.goroutines.Go, Done: h.ctx.Done()}
 	return cluster.Config{
 		ID: h.Identity().Node, Epoch: epoch,
-		Engine: engine.NewStarter(runtime), AppendsInflightMax: linked.AppendsInflightMax,
+		Engine: engine.NewStarter(runtime), AppendsInflightMax: linked.AppendsInflightMax, Wakes: true,
 		TickNanos: tick, ElectionTicks: c.Raft.ElectionTicks, HeartbeatTicks: c.Raft.HeartbeatTicks,
 		ProgressNanos: int64(transport.ProgressReportInterval),
 		// The host enforces the deadlines of requests. The node's own timeout is a later backstop.

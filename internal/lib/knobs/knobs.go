@@ -83,6 +83,7 @@ type Set struct {
 	TurnWork            Knob `yaml:"turn_work,omitempty" range:"1-4096"`
 	ReceivedBytes       Knob `yaml:"received_bytes,omitempty" range:"1024-16384"`
 	ProbeBytes          Knob `yaml:"probe_bytes,omitempty" range:"64-1024"`
+	HeavyLoadWrites     Knob `yaml:"heavy_load_writes,omitempty" range:"1-2"`
 
 	// Forwarded requests.
 	ForwardCalls       Knob `yaml:"forward_calls,omitempty" range:"2-16"`
