@@ -1,7 +1,7 @@
 # With the bug commit-beyond-log-ignored of sim/bugs (a node that lost acknowledged entries drops the heartbeats that show it, and stays)
 # this life fails the check "patience".
 version: 1
-seed: 241
+seed: 242
 profile: standard
 nodes: 3
 safety: 60s

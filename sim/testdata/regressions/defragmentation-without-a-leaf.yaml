@@ -1,7 +1,7 @@
 # With the bug defragmentation-without-a-leaf of sim/bugs (defragmentation expects a leaf, which the B-tree lacks if a load has deleted all its keys)
 # this run fails the check "panic".
 version: 1
-seed: 53000013907
+seed: 53000013915
 profile: standard
 nodes: 2
 safety: 4.239112s

@@ -1,7 +1,7 @@
 # With the bug deposed-leader-keeps-writes of sim/bugs (a deposed leader whose disk hangs keeps its writes waiting until their deadline)
 # this run fails the check "panic".
 version: 1
-seed: 19
+seed: 20
 profile: standard
 nodes: 3
 safety: 6.457519212s

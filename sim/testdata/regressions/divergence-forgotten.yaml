@@ -1,7 +1,7 @@
 # With the bug divergence-forgotten of sim/bugs (a restart clears a contradiction)
 # this run fails the check "contradiction".
 version: 1
-seed: 12
+seed: 137
 profile: standard
 nodes: 3
 safety: 4.121s

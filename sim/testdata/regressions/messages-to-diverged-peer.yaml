@@ -1,7 +1,7 @@
 # With the bug messages-to-diverged-peer of sim/bugs (a node sends Raft messages to a peer whose log has diverged)
 # this run fails the check "contradiction".
 version: 1
-seed: 12
+seed: 137
 profile: standard
 nodes: 3
 safety: 3.87s

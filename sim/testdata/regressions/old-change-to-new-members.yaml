@@ -1,7 +1,7 @@
 # With the bug old-change-to-new-members of sim/bugs (a change of members that still waited is made once more to those of a received snapshot)
 # this run fails the check "panic".
 version: 1
-seed: 62
+seed: 66
 profile: standard
 nodes: 3
 safety: 17.304s

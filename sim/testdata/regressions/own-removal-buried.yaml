@@ -1,7 +1,7 @@
 # With the bug own-removal-buried of sim/bugs (a new leader of two adds to its log behind its own removal, and the other one is never elected)
 # this run fails the check "panic".
 version: 1
-seed: 125
+seed: 150
 profile: standard
 nodes: 2
 safety: 34.144s

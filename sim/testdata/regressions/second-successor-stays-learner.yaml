@@ -1,7 +1,7 @@
 # With the bug second-successor-stays-learner of sim/bugs (a node that is lost again before its promotion never votes again)
 # this run fails the check "readiness".
 version: 1
-seed: 2000083
+seed: 2000097
 profile: standard
 nodes: 3
 safety: 6.816046s

@@ -1,7 +1,7 @@
 # With the bug successor-promoted-early of sim/bugs (a leader promotes a successor that has not acknowledged its predecessor's removal)
 # this run fails the check "replacement".
 version: 1
-seed: 68
+seed: 79
 profile: standard
 nodes: 3
 spares: 3

@@ -1,7 +1,7 @@
 # With the bug write-expires-with-later-change of sim/bugs (a write that follows a later change of members in the log expires only with that change)
 # this run fails the check "panic".
 version: 1
-seed: 733
+seed: 882
 profile: standard
 nodes: 3
 spares: 1
