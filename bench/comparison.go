@@ -74,9 +74,9 @@ type Cell struct {
 	// Ratio is the median divided by the first subject's median, or 0 if that is undefined. P is
 	// the p-value of the difference, by the Mann-Whitney U test.
 	Ratio, P float64
-	// Paired is the geometric mean of each round's ratio to the first subject, and Margin is half
-	// the width of its 95% confidence interval. Both are 0 if they are undefined.
-	Paired, Margin float64
+	// Paired is the geometric mean of each round's ratio to the first subject. PairedLow and
+	// PairedHigh are the ends of its 95% confidence interval. All are 0 if they are undefined.
+	Paired, PairedLow, PairedHigh float64
 }
 
 // Row holds one metric (Figure), with a cell for each store under test.
@@ -112,7 +112,7 @@ func RowOf(f Figure, all []Summary) Row {
 		}
 		c.Median, c.Spread = statistics.Median(c.Values), statistics.Spread(c.Values)
 		c.P = statistics.MannWhitney(baseline.Values, c.Values)
-		c.Paired, c.Margin = pairedRatio(f, all[0].Runs, s.Runs)
+		c.Paired, c.PairedLow, c.PairedHigh = pairedRatio(f, all[0].Runs, s.Runs)
 		bounded := max(baseline.Median, c.Median) < float64(load.Never/2)
 		if bounded && baseline.Median != 0 && len(c.Values) > 0 {
 			c.Ratio = c.Median / baseline.Median
@@ -122,24 +122,24 @@ func RowOf(f Figure, all []Summary) Row {
 }
 
 // pairedRatio applies Student's t distribution to the logarithms of the rounds' ratios.
-func pairedRatio(f Figure, baseline, runs []*Result) (mean, margin float64) {
+func pairedRatio(f Figure, baseline, runs []*Result) (mean, low, high float64) {
 	n := float64(min(len(baseline), len(runs)))
 	var sum, squares float64
 	for round := range int(n) {
 		a, hasA := f.Of(baseline[round])
 		b, hasB := f.Of(runs[round])
 		if !hasA || !hasB || min(a, b) <= 0 || max(a, b) >= float64(load.Never) {
-			return 0, 0 // leaving the round out would bias the mean
+			return 0, 0, 0 // leaving the round out would bias the mean
 		}
 		log := math.Log(b / a)
 		sum, squares = sum+log, squares+log*log
 	}
 	if n < RoundsMin {
-		return 0, 0
+		return 0, 0, 0
 	}
 	t := 1.96 + 2.4/(n-1) + 3.7/((n-1)*(n-1)) // within 1% of the 97.5% quantile, from RoundsMin
-	mean = math.Exp(sum / n)
-	return mean, mean * math.Sinh(t*math.Sqrt(max(0, squares-sum*sum/n)/(n-1)/n))
+	margin := t * math.Sqrt(max(0, squares-sum*sum/n)/(n-1)/n)
+	return math.Exp(sum / n), math.Exp(sum/n - margin), math.Exp(sum/n + margin)
 }
 
 // Differs reports whether the cell's values differ with statistical significance from those of the

@@ -76,12 +76,14 @@ func TestPairedRatiosCancelDrift(t *testing.T) {
 	}
 	c := paired(3, 3, 3, 3, 3, 3)
 	require.InDelta(t, 3, c.Paired, 1e-6)
-	require.InDelta(t, 0, c.Margin, 1e-6)
+	require.InDelta(t, 3, c.PairedLow, 1e-6)
+	require.InDelta(t, 3, c.PairedHigh, 1e-6)
 
 	// With t = 2.571 from the tables, the interval is from 0.901 to 4.438.
 	c = paired(1, 4, 1, 4, 1, 4)
 	require.InDelta(t, 2, c.Paired, 1e-6)
-	require.InEpsilon(t, (4.438-.901)/2, c.Margin, .01)
+	require.InEpsilon(t, .901, c.PairedLow, .01)
+	require.InEpsilon(t, 4.438, c.PairedHigh, .01)
 
 	require.Zero(t, paired(1, 1, 1, 1, 1).Paired, "too few rounds")
 	for _, undefined := range []float64{0, -1, float64(load.Never)} {

@@ -44,7 +44,8 @@ type Report struct {
 	// Headline is the title of the page. The default is Problem, or the first subject's throughput.
 	Headline string
 	// Drivers says in a few words, by subject, which server was called and how. It may be nil.
-	Drivers map[string]string
+	Drivers    map[string]string
+	Conditions []string // such as "sync-delay=10ms"
 }
 
 // History is the result of the linearizability check of one store's history.
@@ -63,11 +64,12 @@ func (h History) String() string {
 		h.Verdict, human.Thousands(h.Checked), human.Thousands(h.Confirmed))
 }
 
-// Load describes the workload in words.
+// Load describes the workload and the Conditions in words.
 func (r *Report) Load() string {
 	o := r.Workload.Options()
-	return fmt.Sprintf("%s (%s), %s keys, %s; keys of %d bytes, values of %d bytes",
+	text := fmt.Sprintf("%s (%s), %s keys, %s; keys of %d bytes, values of %d bytes",
 		o.Mix, r.Workload.Mix().Text, human.Thousands(o.Keys), o.Distribution, o.KeyBytes, o.ValueBytes)
+	return strings.Join(append([]string{text}, r.Conditions...), "; ")
 }
 
 // Arrival describes the load model in words.
@@ -145,7 +147,8 @@ type jsonCell struct {
 	Ratio  float64   `json:"ratio"` // to the first subject
 	P      float64   `json:"p"`
 	Paired float64   `json:"paired_ratio"`
-	Margin float64   `json:"paired_margin"`
+	Low    float64   `json:"paired_low"`
+	High   float64   `json:"paired_high"`
 }
 
 type jsonRun struct {
@@ -222,7 +225,7 @@ func (r *Report) JSON(w io.Writer) error {
 		for i, c := range row.Cells {
 			s.Table[row.Figure.Unit] = append(s.Table[row.Figure.Unit],
 				jsonCell{r.Standings[i].Name, append([]float64{}, c.Values...), c.Median, c.Spread, c.Ratio, c.P,
-					c.Paired, c.Margin})
+					c.Paired, c.PairedLow, c.PairedHigh})
 		}
 	}
 	for _, entry := range r.Steps {

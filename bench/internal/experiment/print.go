@@ -78,7 +78,7 @@ func (t *testbed) printComparison(valid bool) {
 			s.Name, t.subjects[0].Name)
 		for _, row := range rows {
 			if c := row.Cells[i+1]; c.Paired > 0 && shown.MatchString(row.Figure.Name) {
-				fmt.Fprintf(t.out, "  %-16s %5.2f ±%.2f\n", row.Figure.Name, c.Paired, c.Margin)
+				fmt.Fprintf(t.out, "  %-16s %5.2f (%.2f to %.2f)\n", row.Figure.Name, c.Paired, c.PairedLow, c.PairedHigh)
 			}
 		}
 	}
@@ -160,7 +160,7 @@ func (t *testbed) formatEngines() (lines string) {
 func (t *testbed) printFooter() {
 	fmt.Fprintln(t.out)
 	printTable(t.out, t.subjects, true, func(s *subject) []column {
-		return []column{{"", s.Name}, {"", s.Driver.Text}}
+		return []column{{"", s.Name}, {"", t.report.Drivers[s.Name]}}
 	})
 	fmt.Fprintln(t.out)
 	fmt.Fprint(t.out, t.formatEngines())

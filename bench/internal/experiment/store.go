@@ -94,8 +94,8 @@ func (t *testbed) startStore(ctx context.Context, s *subject) (err error) {
 	}
 	if t.atFollower {
 		leader := st.Leader(ctx)
-		if leader == 0 || nodes == 1 {
-			return errors.New("--at-follower: the store has no follower, or does not report its leader")
+		if leader == 0 {
+			return errors.New("--at-follower: the store does not report its leader")
 		}
 		st.addresses = []benchdriver.Address{st.addresses[leader%nodes]}
 	}

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench"
@@ -60,6 +61,9 @@ func (t *testbed) use(ctx context.Context, work func(context.Context, *testbed) 
 	r.Engines, r.Drivers = map[string]string{}, map[string]string{}
 	for _, s := range t.subjects {
 		r.Drivers[s.Name] = s.Driver.Text
+		if t.atFollower {
+			r.Drivers[s.Name] = strings.Split(s.Driver.Text, ",")[0] + ", all calls to one follower"
+		}
 	}
 	r.Command, r.Began, r.Model, r.Connections, r.Nodes = t.command, time.Now(), t.model, t.connections, t.nodes
 	if i := slices.IndexFunc(t.subjects, (*subject).isExternal); i >= 0 {

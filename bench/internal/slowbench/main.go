@@ -102,12 +102,20 @@ func execute(ctx context.Context, args []string, out, progress io.Writer) error 
 
 // compare runs `lockstep bench compare` with further flags for slow disks, links and clients.
 func compare(ctx context.Context, args []string, out, progress io.Writer) error {
-	f := pflag.NewFlagSet("slowbench compare SUBJECT...", pflag.ExitOnError)
+	f := pflag.NewFlagSet("slowbench compare", pflag.ContinueOnError)
+	f.Usage = func() {
+		fmt.Fprint(out, "Usage: slowbench compare SUBJECT... [flags]\n\n",
+			"A SUBJECT is a store and its client, [NAME=]DRIVER[@WHERE]: see `lockstep bench --help`.\n\n", f.FlagUsages())
+	}
 	f.String("out", filepath.Join("reports", "bench"), "directory for the results")
 	f.String("peer-transport", "", "what carries messages between the nodes: grpc or direct")
 	f.Bool("json", false, "print JSON")
 	run := experiment.Define("slow-compare", f)
-	_ = f.Parse(args) // it exits after an error
+	if err := f.Parse(args); errors.Is(err, pflag.ErrHelp) {
+		return nil
+	} else if err != nil {
+		return exit.Wrap(exit.Usage, "see `slowbench compare --help`", err)
+	}
 	return run(ctx, "go run ./bench/internal/slowbench compare", out, progress)
 }
 

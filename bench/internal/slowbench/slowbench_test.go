@@ -58,12 +58,37 @@ func TestSloppyFlags(t *testing.T) {
 		"--rows slow": "use some of sync-30ms", "--rows=": "select nothing", "--nodes 4": "3, 5", "delay": "--rows",
 		"--rows saturated --nodes 5": "select nothing", "--for 0s": "1s or more", "--json --markdown": "not both",
 		"--no-run --out " + t.TempDir(): "no results",
-		"compare --sync-delay -1s":      "negative; see `slowbench compare", "compare --pause 1ms --rate 5": "not both",
-		"compare etcd@127.0.0.1:1": "running store",
 	} {
 		err := execute(t.Context(), strings.Fields(args), io.Discard, io.Discard)
 		require.ErrorContains(t, err, want, args)
 	}
+}
+
+func TestCompareRefusesMistakesBeforeItStarts(t *testing.T) {
+	for args, want := range map[string]string{
+		"":                                   "SUBJECT",
+		"etcd --round-trip 5":                "missing unit",
+		"etcd --sync-delay -1s":              "negative; see `slowbench compare --help`",
+		"etcd --pause 1ms --rate 5":          "not both",
+		"etcd@127.0.0.1:1":                   "running store",
+		"etcd --round-trip 1s --nodes 1":     "several nodes",
+		"etcd --at-follower --nodes 1":       "several nodes",
+		"etcd --peer-transport bogus":        "grpc or direct",
+		"lockstep-grpc --at-follower":        "would not stay at a follower",
+		"lockstep-etcd-leader --at-follower": "would not stay at a follower",
+		"lockstep-etcd":                      "run make build or pass --binary",
+		"lockstep-etcd@./absent":             "./absent",
+		"tcp-echo":                           "run make build or pass --binary",
+	} {
+		dir := filepath.Join(t.TempDir(), "out")
+		err := compare(t.Context(), append(strings.Fields(args), "--out", dir), io.Discard, io.Discard)
+		require.ErrorContains(t, err, want, args)
+		require.Equal(t, exit.Usage, exit.CodeOf(err), args)
+		require.NoDirExists(t, dir, args)
+	}
+	var help strings.Builder
+	require.NoError(t, compare(t.Context(), []string{"--help"}, &help, io.Discard))
+	require.Contains(t, help.String(), "A SUBJECT is")
 }
 
 // The newest result of each cell decides about the table and the exit code.
@@ -138,18 +163,27 @@ func TestCompareDelays(t *testing.T) {
 	} {
 		t.Run(flags, func(t *testing.T) {
 			var out bytes.Buffer
+			dir := t.TempDir()
 			err := execute(t.Context(), append(strings.Fields(
 				"compare lockstep-etcd --keys 1 --workers 1 --for 50ms --warmup 0s --timeout 1m --json "+flags),
-				"--binary", program, "--out", t.TempDir()), &out, io.Discard)
+				"--binary", program, "--out", dir), &out, io.Discard)
 			if err != nil && strings.Contains(err.Error(), "delaying syncs needs") {
 				t.Skip(err)
 			}
 			require.NoError(t, err)
 			var r struct {
-				Figures map[string][]struct{ Median float64 }
+				Workload string
+				Figures  map[string][]struct{ Median float64 }
 			}
 			require.NoError(t, json.Unmarshal(out.Bytes(), &r))
 			require.Greater(t, r.Figures["p50-ns/op"][0].Median, .98*float64(least))
+			page, err := os.ReadFile(filepath.Join(dir, "last", "index.html"))
+			require.NoError(t, err)
+			for _, condition := range []string{"sync-delay=30ms", "round-trip=30ms", "at-follower"} {
+				given := strings.Contains(flags, strings.ReplaceAll(condition, "=", " "))
+				require.Equal(t, given, strings.Contains(r.Workload, condition), condition)
+			}
+			require.Equal(t, strings.Contains(flags, "--at-follower"), !bytes.Contains(page, []byte("spread over the nodes")))
 		})
 	}
 }
