@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 )
 
@@ -83,79 +82,90 @@ func TestDistanceAddsNoBytesInFlight(t *testing.T) {
 	l := timedLoad{rtt: 50 * time.Millisecond, sync: fastSync, clients: 500, valueBytes: 1000, configure: configure}
 	r := l.run(t)
 	require.Greater(t, r.inflightBytes, full*19/10)
-	require.Less(t, r.inflightBytes, 4*full)
+	require.Less(t, r.inflightBytes, 2*(2*full), "a batch ends with the entry that fills it")
 }
 
-func TestAWriteWaitsForAtMostOneOtherSync(t *testing.T) {
+func TestAStallOfTheLinksDoesNotLimitLaterBatches(t *testing.T) {
 	t.Parallel()
-	const sync = 10 * time.Millisecond
-	for _, l := range []timedLoad{{rate: 100}, {rate: 500}, {clients: 4}, {clients: 16}} {
-		l.rtt, l.sync, l.duration = nearRTT, sync, 3*time.Second
-		r, name := l.run(t), fmt.Sprintf("%+v", l)
-		require.Less(t, r.quantile(0.99), sync*5/2, name)
-		require.LessOrEqual(t, r.inflight, 2, "a slow disk is no distance: %s", name)
+	const rtt = 200 * time.Millisecond
+	r := timedLoad{rtt: rtt, sync: fastSync, rate: 40, stall: 700 * time.Millisecond, duration: 30 * time.Second}.run(t)
+	require.Less(t, r.quantile(0.99), rtt+4*time.Millisecond)
+}
+
+// Two equal groups of clients are the best that a busy disk, or a limit of two batches, allows.
+func TestClientsShareTwoBatchesIfNoMoreAreAllowed(t *testing.T) {
+	t.Parallel()
+	const ms = time.Millisecond
+	for name, l := range map[string]timedLoad{
+		"slow disks":             {rtt: nearRTT, sync: 10 * ms},
+		"slow disks at distance": {rtt: 10 * ms, sync: 10 * ms},
+		"an explicit limit":      {rtt: 20 * ms, sync: fastSync, configure: func(c *Config) { c.AppendsInflightMax = 2 }},
+	} {
+		l.clients, l.duration = 16, 3*time.Second
+		r := l.run(t)
+		require.Equal(t, 2, r.inflight, name)
+		require.Less(t, r.quantile(0.9), 23*ms, name)
 	}
 }
 
-func TestWritesWaitForTheDiskUnlessTheyFillABatch(t *testing.T) {
-	node := soloNode(t)
-	var id uint64
-	propose := func(valueBytes int) []Append {
-		id++
-		put := &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, valueBytes)}
-		return node.Step(Event{Kind: EventPropose, ID: id, Command: put}).Appends
-	}
-	first := propose(1)[0].ID
-	require.Empty(t, propose(1))
-	require.Empty(t, propose(1))
-	e := node.Step(Event{Kind: EventPersisted, ID: first})
-	require.Len(t, e.Replies, 1)
-	require.Len(t, e.Appends, 1)
-	require.Empty(t, propose(600_000))
-	require.Len(t, propose(600_000), 1)
+func TestWaitsInVainBecomeRare(t *testing.T) {
+	t.Parallel()
+	r := timedLoad{rtt: nearRTT, sync: fastSync, clients: 16, pause: 5 * time.Millisecond}.run(t)
+	require.Less(t, r.quantile(0.5), nearRTT+fastSync+350*time.Microsecond)
 }
 
-func TestBatchPolicyForgetsAConcurrencyThatIsOver(t *testing.T) {
-	var b batchPolicy
-	write := func(now time.Duration, open int) {
-		for i := range open {
-			b.onArrival(int64(now), i+1)
+const millisecond = int64(time.Millisecond)
+
+// busyPolicy returns the policy of near nodes after 8 clients have written until 50 ms.
+func busyPolicy() (b batchPolicy) {
+	for i := range int64(51) {
+		for open := range 8 {
+			b.onArrival(i*millisecond, open+1)
 		}
-		b.onProposal(open)
+		b.onProposal(i*millisecond, 8)
+		b.onCommit(commitTime{sync: millisecond / 5, roundTrip: millisecond / 5})
 	}
-	for i := range 50 {
-		write(time.Duration(i)*time.Millisecond, 8)
-	}
-	require.Equal(t, 8, b.wantedWrites(heavyLoadWrites))
-	afterPause := b
-	afterPause.onArrival(int64(time.Hour), 1)
-	require.Equal(t, 1, afterPause.wantedWrites(heavyLoadWrites))
-	write(50*time.Millisecond, 1)
-	require.Equal(t, 1, b.wantedWrites(heavyLoadWrites), "the last client waits once")
+	return b
 }
 
-func TestBatchPolicyEndsAWaitWhenWritesStopArriving(t *testing.T) {
-	var b batchPolicy
-	const ms = int64(time.Millisecond)
-	b.onArrival(10*ms, 1)
-	require.Equal(t, 11*ms, b.waitEnd(10*ms))
-	b.onArrival(11*ms+ms/2, 2)
-	require.Equal(t, 12*ms, b.waitEnd(10*ms))
-	b.onCommit(20 * ms)
-	require.Equal(t, 13*ms, b.waitEnd(11*ms), "between distant nodes")
+func TestBatchPolicyForgetsALoadThatIsOver(t *testing.T) {
+	b := busyPolicy()
+	require.True(t, b.isHeavy(heavyLoadWrites))
+	b.onArrival(int64(time.Hour), 1)
+	require.False(t, b.isHeavy(heavyLoadWrites))
+
+	b = busyPolicy()
+	b.onArrival(51*millisecond, 1)
+	require.Positive(t, b.wait(51*millisecond, 51*millisecond, 1, 0))
+	b.onProposal(53*millisecond, 1)
+	b.onArrival(54*millisecond, 1)
+	require.Zero(t, b.wait(54*millisecond, 54*millisecond, 1, 0), "the last client waits once")
+}
+
+func TestBatchPolicyEndsAWait(t *testing.T) {
+	b, first := busyPolicy(), 51*millisecond
+	b.onArrival(first, 1)
+	require.EqualValues(t, batchIdleNanos, b.wait(first, first, 1, 0), "when writes stop arriving")
+	b.onArrival(first+millisecond, 2)
+	require.Equal(t, millisecond, b.wait(first+millisecond, first, 2, 0), "after 2 ms")
+	require.Zero(t, b.wait(first+millisecond, first, 8, 0), "when all have arrived")
+
+	b.onCommit(commitTime{sync: 5 * millisecond})
+	require.Zero(t, b.wait(first+millisecond, first, 2, 6), "if the other clients can't return in time")
 }
 
 func TestBatchPolicyFollowsTheDistanceButNoSingleDelay(t *testing.T) {
 	var b batchPolicy
-	require.Equal(t, 1, b.depth())
+	require.Equal(t, 2, b.inflightLimit())
+	const ms = time.Millisecond
 	for _, c := range []struct {
-		commit time.Duration
-		depth  int
+		sync, roundTrip time.Duration
+		limit           int
 	}{
-		{200 * time.Millisecond, 101}, {0, 1}, {time.Second, 1}, {time.Millisecond, 1},
-		{20 * time.Millisecond, 1}, {time.Minute, 11}, {time.Minute, pipelineDepthMax},
+		{ms / 10, 200 * ms, 202}, {ms / 10, 0, 2}, {ms / 10, time.Second, 2}, {10 * ms, 200 * ms, 20},
+		{10 * ms, 40 * ms, 2}, {0, time.Minute, 2}, {0, time.Minute, 256},
 	} {
-		b.onCommit(int64(c.commit))
-		require.Equal(t, c.depth, b.depth(), "after %v", c.commit)
+		b.onCommit(commitTime{int64(c.sync), int64(c.roundTrip)})
+		require.Equal(t, c.limit, b.inflightLimit(), "after %+v", c)
 	}
 }

@@ -65,10 +65,11 @@ type Config struct {
 	// AppendsInflightMax controls batching (group commit): new proposals wait while this many
 	// batches are not applied, or not durable on this node. A low value gives larger and cheaper
 	// batches, and a high value lower latency on a slow network. By default two batches may wait
-	// for the disk, and between 2 and 128 for their commit, depending on the round trip.
+	// for the disk, and between 2 and 256 for their commit, depending on the round trip.
 	AppendsInflightMax int
-	// Wakes says that the driver performs Effects.WakeNanos. Under a heavy load, writes then wait
-	// up to 2 ms for others, so that they share a batch; see batching.go.
+	// Wakes says that the driver performs Effects.WakeNanos, and begins each Step with an
+	// EventTick. Under a heavy load, writes then wait up to 2 ms for others, so that they share a
+	// batch; see batching.go.
 	Wakes bool
 
 	// SnapshotEntries and SnapshotBytes start a snapshot once this many entries, or bytes of

@@ -51,8 +51,8 @@
 //   - Letting batches wait under any load: it nearly doubled the p99 at 500 writes a second.
 //   - A fixed, high limit of batches in flight: a leader that is cut off would append all writes,
 //     and could no longer refuse them. Deriving the limit from the tick would make it a setting.
-//   - Spacing the batches between distant nodes evenly in time: clients that wait for their replies
-//     then form groups that each wait for their turn.
+//   - Spacing batches evenly in time, or holding them while the leader's disk is busy: clients that
+//     wait for their replies then form groups that each wait for their turn.
 //   - Sending rarely to the follower that the quorum does not need: it saves up to a quarter of the
 //     CPU time, but doubles the p99 of that follower's watchers, and a stall of the other follower
 //     would delay commits.

@@ -120,7 +120,8 @@ func (n *Node) timeCommit() {
 	}
 	if h.timedIndex != 0 && n.commit >= h.timedIndex {
 		h.commits.observe(n.clock.now-h.timedSince, n.config.intervalNanos())
-		n.proposals.policy.onCommit(n.clock.now - h.timedDurableAt)
+		sync, roundTrip := h.timedDurableAt-h.timedSince, n.clock.now-h.timedDurableAt
+		n.proposals.policy.onCommit(commitTime{sync, roundTrip})
 		h.timedIndex = 0
 	}
 	if h.timedIndex == 0 && len(n.effects.Appends) > 0 && len(n.effects.Appends[0].Entries) > 0 {

@@ -142,7 +142,7 @@ func (n *Node) assertProposed(proposed bool) {
 	blocked := n.transfer.active || n.applies.term != n.term || max(p.confChangeTerm, p.largeDelete.term) == n.term
 	full := max(len(p.inflight), n.appends.withEntries) >= least
 	timed := n.effects.WakeNanos > 0 && n.clock.now+n.effects.WakeNanos <= p.queue[0].arrived+batchWaitNanos
-	small := timed || min(len(p.inflight), n.appends.withEntries) > 0
+	small := timed || (len(p.inflight) > 0 && len(p.queue)*len(p.inflight) < p.open)
 	deferred := p.deferLarge && n.effects.More && n.isLarge(&p.queue[0])
 	invariant.Assert(blocked || full || small || deferred,
 		"%d commands have a reason to wait, with %d in %d batches in flight", len(p.queue), p.open, len(p.inflight))

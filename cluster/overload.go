@@ -80,7 +80,7 @@ type batchLimit struct {
 	bytes     int // 0: no limit
 	linkTicks int // for which the oldest batch in flight has waited, as the oldest, for links
 	// congested is set once batches queue up on the links. Two in flight are then enough, even if
-	// Config.AppendsInflightMax allows more, as it does for raft-core.
+	// the distance or Config.AppendsInflightMax allows more.
 	congested bool
 }
 
@@ -89,9 +89,13 @@ const batchShrinkMax = 64
 
 func (l *batchLimit) isReached(bytes int) bool { return l.bytes > 0 && bytes >= l.bytes }
 
-// onApplied adapts the limit when the oldest batch in flight, of that size, has been applied. The
-// limit doubles if twice that batch would still be in time, unless the batch was far from full.
-func (l *batchLimit) onApplied(bytes int, c *Config) {
+// onApplied adapts the limit when the oldest batch in flight has been applied. The limit doubles if
+// twice that batch would still be in time, unless the batch was far from full.
+func (l *batchLimit) onApplied(batch *inflightBatch, c *Config) {
+	if 2*batch.linkTicks <= c.ElectionTicks {
+		l.congested = false // between distant nodes, there may never be a tick without batches
+	}
+	bytes := batch.bytes
 	switch {
 	case l.linkTicks > c.ElectionTicks:
 		l.bytes = max(int(c.MessageBytesMax/batchShrinkMax), bytes*c.ElectionTicks/l.linkTicks)

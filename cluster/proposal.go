@@ -44,8 +44,9 @@ type proposedBatch struct {
 
 // inflightBatch is a raft proposal, of one or more entries, that is not applied yet.
 type inflightBatch struct {
-	last             uint64 // sequence number of its last command
-	bytes, linkTicks int    // its size, and how long it has waited for links
+	last        uint64 // sequence number of its last command
+	bytes, work int    // its size and CPU cost
+	linkTicks   int    // how long it has waited for links
 }
 
 // proposalQueue holds write requests from their arrival to their reply.
@@ -225,7 +226,7 @@ func (n *Node) propose() bool {
 		p.deferLarge, n.effects.More = true, true
 		return false
 	}
-	p.policy.onProposal(len(p.queue) + p.open)
+	p.policy.onProposal(n.clock.now, len(p.queue) + p.open)
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID)}
 	taken, bytes, work, first, since := 0, 0, 0, p.next, n.logTime
 	for taken < len(p.queue) && n.batchHasRoom(bytes, work) && !n.largeDeletePending() {
@@ -238,7 +239,7 @@ func (n *Node) propose() bool {
 		taken, bytes, work = taken+e.commands, bytes+e.bytes, work+e.work
 	}
 	if n.submit(prop, taken, first) {
-		p.inflight = append(p.inflight, inflightBatch{last: p.next - 1, bytes: bytes})
+		p.inflight = append(p.inflight, inflightBatch{last: p.next - 1, bytes: bytes, work: work})
 	} else {
 		n.logTime, p.largeDelete = since, proposedBatch{}
 	}
@@ -398,7 +399,7 @@ func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*k
 	}
 	p.overload.Done(0) // even if all callers have given up
 	if len(p.inflight) > 0 && p.inflight[0].last < sequence+uint64(len(results)) {
-		p.batchLimit.onApplied(p.inflight[0].bytes, &n.config)
+		p.batchLimit.onApplied(&p.inflight[0], &n.config)
 		p.inflight = slices.Delete(p.inflight, 0, 1)
 	}
 	base := p.next - uint64(len(p.pending))

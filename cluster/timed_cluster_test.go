@@ -22,6 +22,7 @@ type timedLoad struct {
 	rate       float64       // further puts a second, at random times
 	valueBytes int
 	duration   time.Duration // default 1 s
+	stall      time.Duration // for which the appends stop in the first fifth of the run
 	configure  func(*Config)
 }
 
@@ -80,7 +81,11 @@ func (c *timedCluster) stepNode(id uint64, events ...Event) {
 	require.NoError(c.t, e.Fatal)
 	for _, m := range e.Messages {
 		m = proto.Clone(m).(*raftpb.Message)
-		c.after(c.rtt/2, func() { c.stepNode(m.GetTo(), Event{Kind: EventReceive, Message: m}) })
+		delay := c.rtt / 2
+		if stallEnd := c.duration/20 + c.stall; m.GetType() == raftpb.MsgApp && c.now >= c.duration/20 {
+			delay += max(0, stallEnd-c.now)
+		}
+		c.after(delay, func() { c.stepNode(m.GetTo(), Event{Kind: EventReceive, Message: m}) })
 	}
 	for _, r := range e.Replies {
 		require.Equal(c.t, Done, r.Outcome, r.Reason)
@@ -106,7 +111,8 @@ func (c *timedCluster) observeLeader(e *Effects) {
 	if c.isMeasuring() {
 		c.batches += len(e.Appends)
 		c.inflight = max(c.inflight, len(n.proposals.inflight))
-		c.inflightBytes = max(c.inflightBytes, n.proposals.inflightBytes())
+		bytes, _ := n.proposals.inflightSize()
+		c.inflightBytes = max(c.inflightBytes, bytes)
 	}
 	if at := c.now + time.Duration(e.WakeNanos); at > c.now && at != c.wakeAt {
 		c.wakeAt = at

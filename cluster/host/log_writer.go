@@ -29,9 +29,10 @@ type logWriter struct {
 	written uint64
 
 	mu sync.Mutex
-	// appends is the batch for the next group commit. It needs no limit of its own. On a leader,
-	// cluster.Config.AppendsInflightMax bounds the appends that have log entries. On a follower,
-	// the leader's limits on messages in flight (InflightMax, InflightBytesMax) bound them.
+	// appends is the batch for the next group commit. It needs no limit of its own. A leader
+	// stops proposing while two appends with log entries wait (see
+	// cluster.Config.AppendsInflightMax). On a follower, the leader's limits on messages in flight
+	// (InflightMax, InflightBytesMax) bound them.
 	appends []cluster.Append
 }
 
