@@ -1,7 +1,7 @@
 # With the bug applicant-exits-before-dial of sim/bugs (an applicant whose configured peers are gone exits before the leader can dial it)
 # this run fails the check "liveness".
 version: 1
-seed: 579
+seed: 586
 profile: standard
 nodes: 2
 spares: 3

@@ -1,7 +1,7 @@
 # With the bug compaction-within-an-entry of sim/bugs (a leader compacts the history by the state of a partly applied entry)
 # this run fails the check "memory".
 version: 1
-seed: 71007615
+seed: 71007604
 profile: standard
 nodes: 3
 safety: 13s

@@ -1,7 +1,7 @@
 # With the bug disk-untested-during-snapshot of sim/bugs (an idle leader that sends a snapshot does not notice that its disk hangs)
 # this run fails the check "panic".
 version: 1
-seed: 25
+seed: 26
 profile: standard
 nodes: 3
 safety: 19.119s

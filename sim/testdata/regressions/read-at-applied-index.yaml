@@ -1,7 +1,7 @@
 # With the bug read-at-applied-index of sim/bugs (a leader answers a read with what it has applied, not with what is committed)
 # this run fails the check "read".
 version: 1
-seed: 11
+seed: 10
 profile: standard
 nodes: 2
 spares: 2

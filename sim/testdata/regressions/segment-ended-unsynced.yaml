@@ -1,7 +1,7 @@
 # With the bug segment-ended-unsynced of sim/bugs (the end of a segment is not synced before the next one begins)
 # this life fails the check "panic".
 version: 1
-seed: 50
+seed: 49
 profile: standard
 nodes: 3
 safety: 0s

@@ -1,7 +1,7 @@
 # With the bug snapshot-place-taken of sim/bugs (a snapshot whose last bytes found no room is given up, and none of the same mark can ever be written)
 # this run fails the check "snapshot".
 version: 1
-seed: 204
+seed: 171
 profile: standard
 nodes: 5
 safety: 33.601s

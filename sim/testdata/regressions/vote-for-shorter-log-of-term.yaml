@@ -1,7 +1,7 @@
 # With the bug vote-for-shorter-log-of-term of sim/bugs (a vote is given to a candidate whose log ends in the same term and is shorter)
 # this run fails the check "vote".
 version: 1
-seed: 156
+seed: 154
 profile: standard
 nodes: 5
 spares: 1

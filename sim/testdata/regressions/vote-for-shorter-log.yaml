@@ -1,7 +1,7 @@
 # With the bug vote-for-shorter-log of sim/bugs (a vote is given to a candidate whose log lacks entries)
 # this life fails the check "vote".
 version: 1
-seed: 143
+seed: 141
 profile: standard
 nodes: 6
 safety: 59.062s

@@ -1,7 +1,7 @@
 # With the bug waiting-snapshot-outlives-state of sim/bugs (a snapshot that waited for the log is saved after a received one has replaced its state)
 # this run fails the check "snapshot".
 version: 1
-seed: 67
+seed: 119
 profile: standard
 nodes: 3
 safety: 8.484s
