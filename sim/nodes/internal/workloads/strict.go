@@ -100,7 +100,9 @@ var (
 	// limitReached matches the errors that small limits cause.
 	limitReached = regexp.MustCompile(`(?i)too many|overloaded|session-expired`)
 	// connectionClosed matches the errors of a request that crosses the end of an idle connection.
-	connectionClosed = regexp.MustCompile(`EOF|connection reset|broken pipe|closed idle connection|GOAWAY`)
+	// The client may still be writing the body when its transport closes its own end.
+	connectionClosed = regexp.MustCompile(`EOF|connection reset|broken pipe|closed idle connection|GOAWAY|` +
+		`use of closed network connection`)
 )
 
 // checkError records a violation if an error, which may be nil, shows more than a fault can cause.

@@ -3,6 +3,7 @@ package workloads
 import (
 	"context"
 	"errors"
+	"net"
 	"testing"
 	"time"
 
@@ -26,11 +27,13 @@ func TestAnErrorNeedsACause(t *testing.T) {
 		{name: "a redirect that is configured", strict: true, writes: "redirect", err: redirected},
 		{name: "a redirect that is not", strict: true, writes: "forward", err: redirected, fails: true},
 		{name: "a small limit", strict: true, smallLimits: true, err: limited},
+		{name: "the end of an idle connection", strict: true, smallLimits: true, err: net.ErrClosed},
+		{name: "the end of a connection without a limit", strict: true, err: net.ErrClosed, fails: true},
 		{name: "a default limit", strict: true, err: limited, fails: true},
 	} {
 		mark := func(_ time.Time, _, text string) string { return text }
 		c := New(Cluster{Config: host.Default(), MarkFailure: mark, SmallLimits: test.smallLimits}, nil)
-		c.Config.Server.Writes = test.writes
+		c.Config.Server.Writes, c.Config.Server.ConnectionsMax = test.writes, 10
 		c.strict.Store(test.strict)
 		c.checkError("a call", test.err)
 		require.Equal(t, test.fails, c.hasFailed(), test.name)
