@@ -226,7 +226,7 @@ func (n *Node) propose() bool {
 		p.deferLarge, n.effects.More = true, true
 		return false
 	}
-	p.policy.onProposal(n.clock.now, len(p.queue) + p.open)
+	p.policy.onProposal(n.clock.now, len(p.queue)+p.open)
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID)}
 	taken, bytes, work, first, since := 0, 0, 0, p.next, n.logTime
 	for taken < len(p.queue) && n.batchHasRoom(bytes, work) && !n.largeDeletePending() {
