@@ -36,8 +36,22 @@ func (c *contradictionChecker) endGuarantees() {
 	w := c.w
 	if w.finished = w.finished || !w.plan.Diverges; !w.finished && !c.lost {
 		c.lost = true
+		for _, p := range w.processes {
+			p.fork = c.findFork(p)
+		}
 		w.atFunc(max(w.now, int64(w.plan.Safety))+alarmNanos, c.checkAlarms)
 	}
+}
+
+// findFork returns the first index at which a node's log differs from the committed one, or 0. A
+// deposed leader has such entries, which the outdated node may now help it to commit.
+func (c *contradictionChecker) findFork(p *process) uint64 {
+	for at := uint64(1); at <= c.w.checks.commitIndex(); at++ {
+		if e := c.w.checks.view(p).at(at); e != nil && e.id != c.w.checks.committed[at].id {
+			return at
+		}
+	}
+	return 0
 }
 
 // conflict returns an index at which the committed logs of a node and of one of its members differ,
