@@ -112,7 +112,7 @@ It exits with code 3 if no rate passes, or if the highest is below --throughput-
 		Short: "Measure several stores in turns",
 		Args:  cli.Args(1, -1),
 		Long: `Measure several stores in turns, so that all have the same conditions: A B C, C B A, and so on. It prints medians, their ratio to those
-of the first store, and which differences may be chance. Then it prints the geometric mean of the rounds' ratios, and both ends of its 95% interval.
+of the first store, and which differences may be chance. Then it prints the geometric mean of the rounds' ratios, with its 95% interval.
 
 It exits with code 3 if a store is slower than the first by more than --slower-max and more than chance. That compares throughput, or with
 --rate the p99, in which failed and dropped operations count as the slowest.`,
