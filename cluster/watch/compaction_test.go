@@ -170,6 +170,28 @@ func TestAWatchOfOneKeyResumesBelowTheFloor(t *testing.T) {
 	}
 }
 
+// The event loop may release the machine while a Step reads from it. That Step ends early, and
+// leaves a watcher whose full batch it has sent among those that build one.
+func TestAMachineIsReplacedAfterAStepThatItsReleaseCutShort(t *testing.T) {
+	w := newHubFixture(t, Options{BatchBytesMax: 1})
+	c := w.subscribe(Request{Key: []byte("a")})
+	w.settle()
+	w.apply(put("a", 1), put("a", 2))
+	replacement := throughSnapshot(t, w.m)
+
+	for w.hub.tip.Next() {
+		w.hub.dispatchChange()
+	}
+	require.Len(t, w.hub.sends, 1)
+	w.checkBatch(c, w.hub.sends[0].Batch)
+	w.m.Release()
+	w.step()
+
+	w.m = replacement
+	w.hub.Serve(w.m)
+	w.requireAll(c)
+}
+
 // The watcher could resume at the key's second change, but it has not been sent the first one.
 func TestAWatchEndsIfItsUnsentBatchIsCompacted(t *testing.T) {
 	w := newHubFixture(t, Options{RetainedBytesMax: 1})

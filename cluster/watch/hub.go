@@ -130,7 +130,8 @@ func (h *Hub) Serve(m *kv.Machine) {
 	}
 	h.retainAfter(h.retained)
 	for _, w := range h.building {
-		if !w.canceled {
+		// The batch is empty if the watcher is canceled, or if it was full and has been sent.
+		if len(w.batch.changes) > 0 {
 			h.markBehind(w, w.batch.changes[0].ModRevision)
 		}
 	}
