@@ -50,6 +50,11 @@ func (c *Clients) writeTwins(ctx context.Context) {
 			}
 			if kind == history.Put {
 				err = p.listTwins(ctx, r.Revision)
+				// The operator may have limited the history to less than one large value.
+				if errors.Is(err, client.ErrCompacted) || strings.Contains(fmt.Sprint(err), "compacted") {
+					c.checkCompacted("a list of two keys", r.Revision+1)
+					err = nil
+				}
 			} else if r.Transaction.Results[1].Deleted == 0 { // no event advances the copy
 				return nil
 			}
