@@ -176,10 +176,11 @@ func TestAMachineIsReplacedAfterAStepThatItsReleaseCutShort(t *testing.T) {
 	w := newHubFixture(t, Options{BatchBytesMax: 1})
 	c := w.subscribe(Request{Key: []byte("a")})
 	w.settle()
-	w.apply(put("a", 1), put("a", 2))
+	w.apply(put("a", 1), put("a", 2), put("a", 3))
 	replacement := throughSnapshot(t, w.m)
 
-	for w.hub.tip.Next() {
+	for range 2 {
+		require.True(t, w.hub.tip.Next())
 		w.hub.dispatchChange()
 	}
 	require.Len(t, w.hub.sends, 1)
