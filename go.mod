@@ -13,9 +13,9 @@ require (
 	// processes.
 	github.com/cespare/xxhash/v2 v2.3.0
 	// Tests only. chromedp's protocol types.
-	github.com/chromedp/cdproto v0.159.0
+	github.com/chromedp/cdproto v0.160.1
 	// Tests only. Drives Chromium, to test pages and to make the pictures.
-	github.com/chromedp/chromedp v0.23.0
+	github.com/chromedp/chromedp v0.24.0
 	// Tests only. Golden traces of the node as text files.
 	github.com/cockroachdb/datadriven v1.0.3
 	// Passes the parsed layers to koanf.
@@ -30,13 +30,13 @@ require (
 	github.com/prometheus/client_model v0.6.3
 	// The CPU time, memory and disk writes of the processes that lockstep bench measures.
 	// client_golang needs it anyway.
-	github.com/prometheus/procfs v0.22.0
+	github.com/prometheus/procfs v0.23.0
 	// Tests only. testscript, which runs the tests of the command line.
 	github.com/rogpeppe/go-internal v1.16.0
 	// Subcommands, help and shell completion, which package flag lacks.
 	github.com/spf13/cobra v1.10.2
 	// cobra's flags.
-	github.com/spf13/pflag v1.0.10
+	github.com/spf13/pflag v1.1.0
 	// Tests only. Assertions that show both sides when they fail.
 	github.com/stretchr/testify v1.12.1
 	// Reads and writes etcd's database for restore and export etcd. Nodes don't use it. etcdutl's
@@ -48,13 +48,13 @@ require (
 	// dependency only of the module in cmd/lockstep/lockstep-raft-core.
 	go.etcd.io/raft/v3 v3.7.0
 	// Traces, in a form that every collector accepts.
-	go.opentelemetry.io/otel v1.45.0
+	go.opentelemetry.io/otel v1.48.0
 	// Exports spans over gRPC, which the binary contains anyway.
-	go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc v1.45.0
+	go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc v1.48.0
 	// Samples and batches spans.
-	go.opentelemetry.io/otel/sdk v1.45.0
+	go.opentelemetry.io/otel/sdk v1.48.0
 	// Spans.
-	go.opentelemetry.io/otel/trace v1.45.0
+	go.opentelemetry.io/otel/trace v1.48.0
 	// Tests only. Receives traces as a collector does.
 	go.opentelemetry.io/proto/otlp v1.11.0
 	// Reads the configuration, with line numbers for error messages. It is the successor of the
@@ -62,20 +62,20 @@ require (
 	go.yaml.in/yaml/v3 v3.0.6
 	// HTTP/2's frame types, with which the server parses gRPC's connections. Tests use it for
 	// clients that break the protocol.
-	golang.org/x/net v0.62.0
+	golang.org/x/net v0.64.0
 	// fdatasync, fallocate, free space, record locks and clocks, some of which package syscall
 	// lacks.
-	golang.org/x/sys v0.49.0
+	golang.org/x/sys v0.50.0
 	// Distinguishes a terminal from a pipe. File modes would mistake /dev/null for a terminal.
-	golang.org/x/term v0.47.0
+	golang.org/x/term v0.48.0
 	// Converts files that were saved as UTF-16.
-	golang.org/x/text v0.43.0
+	golang.org/x/text v0.44.0
 	// Rate limits for clients.
-	golang.org/x/time v0.15.0
+	golang.org/x/time v0.16.0
 	// The HTTP routes that etcd's API declares, from which the JSON gateway takes its paths.
-	google.golang.org/genproto/googleapis/api v0.0.0-20260817212433-ac3dfec99bb1
+	google.golang.org/genproto/googleapis/api v0.0.0-20261202194610-22e8acf14972
 	// Structured error details, so that clients need not parse messages.
-	google.golang.org/genproto/googleapis/rpc v0.0.0-20261026165753-2ffab32bce7e
+	google.golang.org/genproto/googleapis/rpc v0.0.0-20261202194610-22e8acf14972
 	// The API, and the streams between nodes.
 	google.golang.org/grpc v1.85.0
 	// The messages of the API and the format of commands. Hot paths use protowire, without
@@ -89,14 +89,14 @@ require (
 
 require (
 	github.com/beorn7/perks v1.0.1 // indirect
-	github.com/cenkalti/backoff/v5 v5.0.3 // indirect
+	github.com/cenkalti/backoff/v7 v7.0.3 // indirect
 	github.com/go-json-experiment/json v0.0.0-20260213210345-44df1a37e875 // indirect
 	github.com/go-logr/logr v1.4.4 // indirect
 	github.com/go-logr/stdr v1.2.2 // indirect
 	github.com/go-viper/mapstructure/v2 v2.4.0 // indirect
 	github.com/golang/protobuf v1.5.4 // indirect
 	github.com/google/uuid v1.6.0 // indirect
-	github.com/grpc-ecosystem/grpc-gateway/v2 v2.29.0 // indirect
+	github.com/grpc-ecosystem/grpc-gateway/v2 v2.34.0 // indirect
 	github.com/inconshreveable/mousetrap v1.1.0 // indirect
 	github.com/knadh/koanf/maps v0.1.2 // indirect
 	github.com/kylelemons/godebug v1.1.0 // indirect
@@ -105,8 +105,9 @@ require (
 	github.com/munnerz/goautoneg v0.0.0-20191010083416-a7dc8b61c822 // indirect
 	github.com/pmezard/go-difflib v1.0.1-0.20181226105442-5d4384ee4fb2 // indirect
 	github.com/prometheus/common v0.72.0 // indirect
-	go.opentelemetry.io/auto/sdk v1.2.1 // indirect
-	go.opentelemetry.io/otel/exporters/otlp/otlptrace v1.45.0 // indirect
-	go.opentelemetry.io/otel/metric v1.45.0 // indirect
-	golang.org/x/tools v0.51.0 // indirect
+	go.opentelemetry.io/auto/sdk v1.2.2 // indirect
+	go.opentelemetry.io/otel/exporters/otlp/otlptrace v1.48.0 // indirect
+	go.opentelemetry.io/otel/log v1.48.0 // indirect
+	go.opentelemetry.io/otel/metric v1.48.0 // indirect
+	golang.org/x/tools v0.53.0 // indirect
 )

@@ -29,7 +29,7 @@ jobs:
     outputs:
       stages: ${{ steps.list.outputs.stages }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
 
@@ -58,7 +58,7 @@ jobs:
     env:
       GOCACHE: /go/cache
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # tests build earlier releases
           persist-credentials: false
@@ -67,7 +67,7 @@ jobs:
       - id: cache
         run: echo "age=$(go env GOVERSION)-$(date +%G-%V)" >>"$GITHUB_OUTPUT"
 
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: |
             /go/cache
@@ -93,7 +93,7 @@ jobs:
           .ci/run "$STAGE"
 
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.stage }}
           path: |
@@ -106,7 +106,7 @@ jobs:
     runs-on: macos-15
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
 
