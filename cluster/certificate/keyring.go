@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"crypto/tls"
 	"crypto/x509"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/keypair"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 )
 
@@ -129,13 +129,12 @@ func readPair(file, keyFile string) (tls.Certificate, error) {
 	if err != nil {
 		return tls.Certificate{}, &FileError{keyFile, err}
 	}
-	if block, _ := pem.Decode(key); block == nil {
-		return tls.Certificate{}, &FileError{keyFile, errors.New("it holds no key in PEM form")}
+	pair, err := keypair.Parse(text, key)
+	if errors.As(err, new(keypair.KeyError)) {
+		return tls.Certificate{}, &FileError{keyFile, err}
 	}
-	pair, err := tls.X509KeyPair(text, key)
 	if err != nil {
-		return tls.Certificate{}, &FileError{file, fmt.Errorf(
-			"with the key %s: %w: name a certificate and a key that were made together", keyFile, err)}
+		return tls.Certificate{}, &FileError{file, fmt.Errorf("with the key %s: %w", keyFile, err)}
 	}
 	return pair, nil
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/internal/lib/keypair"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
@@ -87,7 +88,7 @@ func (f TLSFiles) loadKeyPair() (*tls.Certificate, error) {
 	}
 	var pair tls.Certificate
 	if err == nil {
-		pair, err = tls.X509KeyPair(certificate, key)
+		pair, err = keypair.Parse(certificate, key)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("client: certificate %s with key %s: %w", f.Certificate, f.Key, err)
