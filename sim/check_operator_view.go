@@ -29,7 +29,8 @@ func (p *process) notePeerTruth(h *peering.Hello) {
 	} else if h.Founding != 0 && !h.Formed { // a founding node, which may have formed since
 	} else if at >= 0 && len(p.w.processes[at].members.Members) > 0 {
 		m, _ := p.w.processes[at].members.FindNode(p.configured)
-		t.state, t.requested, t.switched = "member", m.IsBeingReplaced(), h.Commands.Oldest >= cluster.ReplacementVersion
+		t.state, t.requested = "member", m.IsBeingReplaced()
+		t.switched = h.Commands.Oldest >= cluster.ReplacementVersion || h.Report == nil
 	} else if int(number) > p.w.plan.Nodes {
 		t.state = "spare"
 	}
@@ -62,7 +63,8 @@ func (p *process) checkAdvice(err error) {
 	older, lost, members := len(nodes["older"]) > 0, len(nodes["lost"]), len(nodes["member"])
 	noQuorum := !older && (members == 0 || lost > 0 && members <= lost+1)
 	oneOfTwo := !older && !noQuorum && !requested && members == 1 && p.w.plan.Nodes == 2 && p.configured <= 2
-	needsOperator := !requested && (!automatic || a.old.Keep || !switched || !noQuorum && a.rounds > 30)
+	needsSwitch := !switched && (noQuorum || a.rounds > 10)
+	needsOperator := !requested && (!automatic || a.old.Keep || needsSwitch || !noQuorum && a.rounds > 30)
 	right := !says("#a-contradiction") && !says("restored") && says("upgrade") == older &&
 		(says("is lost, too") || says("not complete")) == (noQuorum && lost > 0) && says("one of two") == oneOfTwo &&
 		(says("no member answers") || says("no other node")) == (noQuorum && lost == 0) &&

@@ -20,8 +20,9 @@ var _ transport.Handler = transportHandler{}
 
 // Hello returns this node's handshake message.
 func (p transportHandler) Hello(target uint64) transport.Hello {
+	record := p.record.Load() // first: a Hello with a report must have the version after the replay
 	h := p.identity.hello(target, max(p.snapshotVersion.Load(), p.Machine().Version()))
-	h.Attach(p.record.Load(), target)
+	h.Attach(record, target)
 	h.Etcd = p.etcdAddresses()[p.config.Node]
 	return h
 }

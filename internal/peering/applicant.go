@@ -26,6 +26,10 @@ const reportRoundsMax = 10
 // for which the leader must know of every lost member's applicant.
 const silentRoundsMax = 4
 
+// electionRoundsMax is for how many rounds an Applicant expects that restarted members still elect
+// a leader. Until they have one, they may not know that their switch of version was committed.
+const electionRoundsMax = 10
+
 // usualRoundsMax is after how many rounds an Applicant names the leader's back-off as a possible
 // reason for its wait.
 const usualRoundsMax = 30
@@ -88,6 +92,7 @@ type peerReport struct {
 	applies  bool     // the peer is an applicant, too
 	empty    bool     // the peer has no membership
 	founding bool     // the peer waits for the other founding nodes
+	recovers bool     // the peer's node does not run yet, so its log may hold a newer version
 	older    bool     // the peer's release can't replace a node
 }
 
@@ -186,8 +191,8 @@ func (a *Applicant) Verify(h *Hello) error {
 	r := peerReport{
 		number: cluster.NodeNumber(h.Node), round: a.round, state: h.TargetState, versions: h.Commands,
 		applies: h.Application != ApplicationNone, empty: h.TargetState == TargetNoMembership,
-		founding: h.Founding != 0 && !h.Formed,
-		older:    h.PredatesReplacement || h.Commands.Newest < cluster.ReplacementVersion,
+		founding: h.Founding != 0 && !h.Formed, recovers: h.Report == nil && !h.PredatesReport,
+		older: h.PredatesReplacement || h.Commands.Newest < cluster.ReplacementVersion,
 	}
 	if h.Target == a.own.Node && h.TargetInstance != (cluster.Instance{}) && !a.agreed {
 		r.state = TargetIDUsed // by a current member
@@ -247,7 +252,7 @@ func (a *Applicant) Waiting() string {
 		return "it can't be replaced yet, and continues by itself once it can: " + a.obstacle.Error()
 	}
 	var members, lost, older []string
-	switched, founding := false, false
+	mayHaveSwitched, founding := false, false
 	for _, r := range a.reports {
 		name := fmt.Sprint(r.number)
 		switch {
@@ -258,7 +263,8 @@ func (a *Applicant) Waiting() string {
 		case r.applies || r.empty:
 			lost, founding = append(lost, name), founding || r.founding
 		default:
-			members, switched = append(members, name), switched || r.versions.Oldest >= cluster.ReplacementVersion
+			members = append(members, name)
+			mayHaveSwitched = mayHaveSwitched || r.recovers || r.versions.Oldest >= cluster.ReplacementVersion
 		}
 	}
 	const rescue = "if a majority has lost its state, see " + manual.Dir + "recovery.md#a-lost-majority"
@@ -287,7 +293,7 @@ func (a *Applicant) Waiting() string {
 			text += " (the state is left on " + nodeList(members) + ")"
 		}
 		// An applicant does not know who votes.
-		if len(members) > 0 && !requested && (!a.isAutomatic() || !switched) {
+		if len(members) > 0 && !requested && (!a.isAutomatic() || !mayHaveSwitched) {
 			text += "; otherwise " + command
 		}
 		return text
@@ -302,7 +308,7 @@ func (a *Applicant) Waiting() string {
 			"start them and %s", nodeList(members), rescue, command)
 	case !requested && !a.isAutomatic():
 		return "this directory may hold the only copy of a write, so only an operator replaces it: " + command
-	case !requested && !switched:
+	case !requested && !mayHaveSwitched && a.round > electionRoundsMax:
 		return fmt.Sprintf("a replacement needs version %d of the cluster's state, which ends the way back to the "+
 			"previous release: to switch and replace, %s", cluster.ReplacementVersion, command)
 	case a.round > usualRoundsMax && !requested:

@@ -1,6 +1,7 @@
 package peering
 
 import (
+	"encoding/binary"
 	"fmt"
 	"strings"
 	"syscall"
@@ -11,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 )
 
@@ -228,6 +230,38 @@ func TestTheAdviceOfAnApplicantFollowsItsPeer(t *testing.T) {
 		a.config.Peers = []cluster.Member{{ID: 1}, {ID: 3}}
 		_ = a.Verify(h)
 		require.Contains(t, a.Waiting(), want)
+	}
+}
+
+// A member answers handshakes while it replays its log, with the version that it has reached.
+func TestOnlyARunningMemberShowsThatAReplacementNeedsASwitch(t *testing.T) {
+	replaying := newMember(t, nil, third).Hello(3)
+	require.Less(t, replaying.Commands.Oldest, uint64(cluster.ReplacementVersion))
+	running := replaying
+	running.Attach(&crosscheck.Record{}, 3)
+	switched := running
+	switched.Commands.Oldest = cluster.ReplacementVersion
+	// An earlier release sends no report: its Hello lacks the last two fields.
+	packet := appendHello(nil, &replaying)
+	earlier, err := decodeHello(packet[:len(packet)-len(binary.AppendUvarint(nil, replaying.FoundedAt))-1])
+	require.NoError(t, err)
+
+	for name, c := range map[string]struct {
+		hello Hello
+		want  string
+	}{
+		"replaying": {replaying, "it waits for the leader"},
+		"switched":  {switched, "it waits for the leader"},
+		"running":   {running, "needs version 4"},
+		"earlier":   {earlier, "needs version 4"},
+	} {
+		a := newApplicant(CauseAbsent, true)
+		for range electionRoundsMax + 1 {
+			_ = a.Verify(c.hello)
+			require.Contains(t, a.Waiting(), "it waits for the leader", "a member may not have applied the switch yet")
+			require.NoError(t, a.EndRound())
+		}
+		require.Contains(t, a.Waiting(), c.want, name)
 	}
 }
 

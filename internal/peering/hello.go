@@ -87,6 +87,8 @@ type Hello struct {
 	// Report is nil if the sender's node does not run, and in earlier releases. An applicant sends
 	// one only to say that it is outdated.
 	Report *crosscheck.Report
+	// PredatesReport is not sent. It is true if the two fields above were missing.
+	PredatesReport bool
 }
 
 // Application says whether the sender of a Hello is an Applicant. The numbers are part of the
@@ -258,7 +260,8 @@ func decodeHello(b []byte) (Hello, error) {
 	if h.PredatesReplacement = len(c.Rest()) == 0; !h.PredatesReplacement {
 		h.Application, h.TargetState = Application(c.Byte()), TargetState(c.Byte())
 	}
-	if len(c.Rest()) > 0 {
+	h.PredatesReport = len(c.Rest()) == 0
+	if !h.PredatesReport {
 		h.FoundedAt, h.Report = c.Number(), crosscheck.DecodeReport(c.Bytes())
 	}
 	if c.Failed() { // trailing bytes are fine: a later release may add fields

@@ -65,7 +65,7 @@ func FuzzHello(f *testing.F) {
 		if err != nil || h.Version != ProtocolVersion {
 			return
 		}
-		h.PredatesReplacement = false // it is not sent
+		h.PredatesReplacement, h.PredatesReport = false, false // they are not sent
 		again, err := decodeHello(appendHello(nil, &h))
 		require.NoError(t, err)
 		require.Equal(t, h, again)
