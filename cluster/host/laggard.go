@@ -17,8 +17,11 @@ func (l *loop) ReadLog(read *cluster.LogRead) {
 	h.goroutines.Go(func() {
 		event, err := replica.ReadLog(h.store, read)
 		if event.Failed && !errors.Is(err, storage.ErrCompacted) && h.ctx.Err() == nil {
-			h.log.Error("old entries of the log can't be read: check this node's disk",
-				"index", read.First, "error", err.Error())
+			text := "old entries of the log can't be read"
+			if storage.Unreadable(err) { // and not, for example, a lack of file descriptors
+				text += ": check this node's disk"
+			}
+			h.log.Error(text, "index", read.First, "error", err.Error())
 		}
 		h.queue.pushEvent(event)
 	})

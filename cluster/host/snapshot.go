@@ -3,6 +3,7 @@ package host
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"runtime"
 	"sync/atomic"
 	"time"
@@ -165,6 +166,9 @@ func (h *Host) sendSnapshot(m *raftpb.Message) {
 func (h *Host) replaceIfUnreadable(index uint64, err error) {
 	if !storage.Unreadable(err) || h.ctx.Err() != nil {
 		return
+	}
+	if errors.Is(err, fs.ErrNotExist) && index < h.store.Stats().SnapshotIndex {
+		return // the store has removed it for a newer one
 	}
 	h.log.Error("snapshot can't be read; a new one will replace it", "index", index, "error", err.Error())
 	h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotUnreadable, Index: index})

@@ -124,3 +124,25 @@ func TestABackupOfADamagedSnapshotHasItReplaced(t *testing.T) {
 		return err == nil && file.Size() > 60
 	})
 }
+
+// A transfer may begin just after a newer snapshot has replaced the one that Raft has named.
+func TestAReplacedSnapshotIsNoError(t *testing.T) {
+	g := newGroup(t, 1, func(c *Config) { c.Storage.SnapshotsKept = 1 })
+	g.start()
+	m := g.leader()
+	m.fill("a", 1, 10)
+	m.snapshot()
+	old, err := m.host.store.OpenSnapshot(cluster.SnapshotMark{})
+	require.NoError(t, err)
+	require.NoError(t, old.Close())
+	m.fill("b", 1, 10)
+	m.snapshot()
+	eventually(t, "the old file is removed", func() bool {
+		files, _ := filepath.Glob(filepath.Join(m.dir, "snapshots", "*.snap"))
+		return len(files) == 1
+	})
+	_, err = m.host.store.OpenSnapshot(old.Mark())
+	require.ErrorIs(t, err, os.ErrNotExist)
+	m.host.replaceIfUnreadable(old.Mark().Index, err)
+	require.False(t, logContains(m, "snapshot can't be read"))
+}

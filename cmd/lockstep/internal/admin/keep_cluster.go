@@ -38,8 +38,12 @@ that is running or waiting continues within seconds; start one that has exited. 
 			var nodes []uint64
 			var text strings.Builder
 			for i, id := range ids {
-				if err := storage.AddOrigin(vfs.OS(), dirs[i], id.Instance, storage.Origin{Kept: true}); err != nil {
+				err := storage.AddOrigin(vfs.OS(), dirs[i], id.Instance, storage.Origin{Kept: true})
+				if errors.Is(err, fs.ErrPermission) {
 					return exit.Wrap(exit.Failure, "run the command as the node's user", err)
+				}
+				if err != nil {
+					return err
 				}
 				nodes = append(nodes, id.Node)
 				fmt.Fprintf(&text, "node %d keeps its cluster, and ignores members of earlier ones\n", id.Node)
