@@ -79,7 +79,7 @@ func TestPastedCommandsOfACluster(t *testing.T) {
 
 	// This hint works only if it repeats --endpoint and --tls-ca.
 	deleteAll := strings.ReplaceAll(tryLines(text)[2], "get greeting", "delete --prefix ''")
-	s.paste(s.run(64, deleteAll), "run `([^`]*)`")
+	s.paste(s.run(64, deleteAll), "full command: `([^`]*)`")
 
 	require.Contains(t, s.paste(s.lockstep(69, args...), "stop it with `(.*)`"), "stopped")
 	require.NoError(t, os.RemoveAll(s.dir+"/data/node-1"))

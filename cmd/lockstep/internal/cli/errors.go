@@ -14,7 +14,8 @@ import (
 // Usage marks err as a mistake in the command line: it gets the code exit.Usage and a hint to read
 // the help. It returns nil if err is nil.
 func Usage(c *cobra.Command, err error) error {
-	return exit.Wrap(exit.Usage, fmt.Sprintf("see `%s --help`", c.CommandPath()), err)
+	command := ProgramName() + strings.TrimPrefix(c.CommandPath(), c.Root().Name())
+	return exit.Wrap(exit.Usage, "see `"+command+" --help`", err)
 }
 
 // TrimErrorPrefix removes "lockstep: " from the beginning of an error, because main prints that

@@ -10,34 +10,44 @@ import (
 )
 
 var (
-	suggestedCommand = regexp.MustCompile("`lockstep [^`]+")
+	suggestedCommand = regexp.MustCompile("`lockstep( [^`]+)`")
 	clusterCommand   = regexp.MustCompile(`^ (member|status|transfer-leader|kv (compact|limits|txn))\b`)
 	connectionFlag   = regexp.MustCompile(`^(endpoint|token-file|tls-.*)$`)
 )
 
-// AdaptHints rewrites each `lockstep ...` in a message of c, so that the user can paste it. Nodes
-// and libraries that suggest a command know neither the program's path nor the flags with which c
-// has connected. Without those flags, the command could change another cluster.
+// AdaptHints appends to each line of a message of c the full form of every `lockstep ...` in it, so
+// that the user can paste that. Nodes and libraries that suggest a command know neither the
+// program's path nor the flags with which c has connected. Without those flags, the command could
+// change another cluster.
+//
+// The message itself stays unchanged, since it may repeat a file's name, a key or other input.
 func AdaptHints(c *cobra.Command, message string) string {
-	flags := ""
+	flags, typed := "", strings.Join(c.Flags().Args(), " ")
 	c.Flags().Visit(func(f *pflag.Flag) {
 		value := f.Value.String()
 		if list, err := c.Flags().GetStringSlice(f.Name); err == nil {
 			value = strings.Join(list, ",")
 		}
+		typed += " " + value
 		if connectionFlag.MatchString(f.Name) {
 			flags += " " + quote.Words("--"+f.Name, value)
 		}
 	})
-	return suggestedCommand.ReplaceAllStringFunc(message, func(command string) string {
-		args := strings.TrimPrefix(command, "`lockstep")
-		if args == " up" { // names a process, and is no suggestion
-			return command
+	lines := strings.Split(message, "\n")
+	for i, line := range lines {
+		for _, match := range suggestedCommand.FindAllStringSubmatch(line, -1) {
+			args := match[1]
+			connects := clusterCommand.MatchString(args) && !strings.HasSuffix(args, " --help")
+			if connects && c.Flags().Lookup("endpoint") != nil {
+				args += flags
+			}
+			full := "`" + ProgramName() + args + "`"
+			// `lockstep up` names a process, and what the user has typed is no advice.
+			isAdvice := args != " up" && !strings.Contains(typed, match[0])
+			if isAdvice && !strings.Contains(lines[i], full) {
+				lines[i] += " (full command: " + full + ")"
+			}
 		}
-		connects := clusterCommand.MatchString(args) && !strings.HasSuffix(args, " --help")
-		if connects && c.Flags().Lookup("endpoint") != nil {
-			args += flags
-		}
-		return "`" + ProgramName() + args
-	})
+	}
+	return strings.Join(lines, "\n")
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 )
 
 // ApplyRules makes all commands below root validate their input and report usage errors in the same
@@ -20,7 +21,8 @@ func ApplyRules(root *cobra.Command) {
 		if args := c.Flags().Args(); c.HasSubCommands() && len(args) > 0 {
 			return NoUnknownCommand(c, args)
 		}
-		if !c.HasParent() && strings.HasPrefix(err.Error(), "unknown flag") {
+		unknown, ok := errors.AsType[*pflag.NotExistError](err)
+		if ok && unknown.GetSpecifiedShortnames() == "" && !c.HasParent() {
 			return Usagef(c, "%w; flags belong to a command, as in `lockstep kv put KEY VALUE --endpoints ADDRESS`", err)
 		}
 		return Usage(c, simplifyFlagError(c, err))
@@ -72,13 +74,17 @@ func runHelp(help *cobra.Command, words []string) error {
 
 // parserDetails matches the prefixes that packages strconv and time add to the error of a flag.
 // They mean nothing to a user.
-var parserDetails = regexp.MustCompile(`strconv\.\w+: parsing "[^"]*": |time: `)
+var parserDetails = regexp.MustCompile(`^(strconv\.\w+: parsing "(\\.|[^"\\])*": |time: )`)
 
 // simplifyFlagError rewrites an error of pflag for the user.
 func simplifyFlagError(c *cobra.Command, err error) error {
-	text := parserDetails.ReplaceAllString(err.Error(), "")
-	if strings.HasPrefix(text, "unknown shorthand flag") { // for example, the argument -1
-		_, word, _ := strings.Cut(text, " in -")
+	text := err.Error()
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		cause := invalid.Unwrap().Error() // the text before it repeats the user's value
+		text = strings.TrimSuffix(text, cause) + parserDetails.ReplaceAllString(cause, "")
+	}
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedShortnames() != "" {
+		word := unknown.GetSpecifiedShortnames() // for example, of the argument -1
 		if lookupFlag(c, "--"+word) != nil {
 			return errors.New(text + ": write --" + word)
 		}

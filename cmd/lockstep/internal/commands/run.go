@@ -48,7 +48,7 @@ func Run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 	// An error without text only carries an exit code. `lockstep lock` returns such an error to
 	// pass on the exit code of its child process.
 	if err != nil && err.Error() != "" {
-		fmt.Fprintf(root.ErrOrStderr(), "lockstep: %s\n", exit.OneLine(cli.AdaptHints(c, cli.TrimErrorPrefix(err).Error())))
+		fmt.Fprintf(root.ErrOrStderr(), "lockstep: %s\n", cli.AdaptHints(c, exit.OneLine(cli.TrimErrorPrefix(err).Error())))
 	}
 	return int(exit.CodeOf(err))
 }

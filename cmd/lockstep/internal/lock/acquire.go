@@ -101,8 +101,8 @@ func (s *settings) unavailableError(err error) error {
 	return exit.New(exit.Unavailable, advice, "the lock %q was not taken: %s", s.Name, reason)
 }
 
-// errorText returns the text of err without the "lockstep: " prefixes of the client.
-func errorText(err error) string { return strings.ReplaceAll(err.Error(), "lockstep: ", "") }
+// errorText returns the text of err without the "lockstep: " prefix of the client.
+func errorText(err error) string { return strings.TrimPrefix(err.Error(), "lockstep: ") }
 
 // retryOf extracts the reason, node and message from the error of a request that was refused or
 // whose outcome is unknown. It returns false for any other error, and if the lock's lease was lost.

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
@@ -166,7 +167,7 @@ func inspectDirectory(dir string, w overrides) (directory, error) {
 }
 
 func inUseError(dir string, pid int) error {
-	return exit.New(exit.Unavailable, "stop it with `lockstep down --dir "+quote.Word(dir)+"`",
+	return exit.New(exit.Unavailable, "stop it with `"+cli.ProgramName()+" down --dir "+quote.Word(dir)+"`",
 		"another `lockstep up` (pid %d) uses %s", pid, dir)
 }
 
