@@ -105,14 +105,6 @@ func (k *keyCheck) delegate(reason string) {
 	k.delegated = true
 }
 
-// addReason adds a clause to the reason why the key is undecided.
-func (k *keyCheck) addReason(clause string) {
-	if !strings.HasSuffix(k.result.Reason, ": ") {
-		k.result.Reason += "; "
-	}
-	k.result.Reason += clause
-}
-
 // hasTransactions reports whether a partition contains a Transact operation.
 func (c *checker) hasTransactions(part history.Partition) bool {
 	return slices.ContainsFunc(part.Operations, func(i int32) bool {
@@ -136,7 +128,11 @@ func (k *keyCheck) runTiers() {
 // reportNoTier records why the key is undecided: none of the enabled checking algorithms (tiers)
 // reached a verdict.
 func (k *keyCheck) reportNoTier() {
-	k.delegate("no method that --tiers allows can decide this key: " + strings.Join(k.tierFailures, "; "))
+	reason := "no method that --tiers allows can decide this key"
+	if len(k.tierFailures) > 0 {
+		reason += ": " + strings.Join(k.tierFailures, "; ")
+	}
+	k.delegate(reason)
 }
 
 // budget returns the limits of a search.

@@ -46,14 +46,14 @@ func (k *keyCheck) consultPorcupine(part history.Partition) {
 		}
 		if k.delegated {
 			r.Steps = found.Steps
-			k.addReason("porcupine reached its limit of " + found.Limit)
+			r.Reason += "; porcupine reached its limit of " + found.Limit
 		}
 	case second == fast:
 		r.Porcupine = verdict.Confirmed
 	case second == verdict.Linearizable && k.exceedsPlainModel(part):
 		r.Porcupine = verdict.NotModelled
 		if fast == verdict.Undecided {
-			k.addReason("porcupine's model lacks some rules of etcd's leases and compactions")
+			r.Reason += "; porcupine's model lacks some rules of etcd's leases and compactions"
 		}
 	case fast == verdict.Undecided || fastIsPartial:
 		*r = verdict.KeyResult{

@@ -34,7 +34,10 @@ type Node struct {
 }
 
 // Encode formats a plan as YAML.
-func Encode(p *Plan) ([]byte, error) {
+func Encode(p *Plan) ([]byte, error) { return EncodeFor("lockstep chaos", p) }
+
+// EncodeFor is like Encode, and names command in the file's comment as the one that runs the plan.
+func EncodeFor(command string, p *Plan) ([]byte, error) {
 	var n yaml.Node
 	if err := n.Encode(p); err != nil {
 		return nil, err
@@ -48,7 +51,7 @@ func Encode(p *Plan) ([]byte, error) {
 	}
 	var b bytes.Buffer
 	fmt.Fprintf(&b,
-		"# Faults against real processes. Run them with `lockstep chaos --plan FILE`; edit the file at will.\n")
+		"# Faults against real processes. Run them with `%s --plan FILE`; edit the file at will.\n", command)
 	e := yaml.NewEncoder(&b)
 	e.SetIndent(2)
 	if err := e.Encode(&n); err != nil {

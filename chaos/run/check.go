@@ -138,8 +138,8 @@ func (r *run) conclude() {
 	switch res.Check.Verdict {
 	case verdict.Violation:
 		first := firstContradiction(&res.Check)
-		text := describeTime(res.History, first.Operations) + first.Sentence
-		res.Failures = append(res.Failures, "the history is not linearizable: "+text)
+		res.Violation = &Violation{endOf(res.History, first.Operations), first.Sentence}
+		res.Failures = append(res.Failures, res.Violation.String())
 	case verdict.Undecided:
 		r.unchecked("the check of the history is undecided: %s", undecidedReason(&res.Check))
 	}
@@ -223,11 +223,11 @@ func firstContradiction(v *verdict.Result) verdict.Contradiction {
 	return verdict.Contradiction{Sentence: "see the report"}
 }
 
-// describeTime returns the time of the operations' last event, since the start of the run:
-// "at 1.234 s, ". The simulator of complete nodes reads it, to mark the moment in its log.
-func describeTime(h *history.History, operations []int32) string {
+// endOf returns the time of the operations' last event since the start of the run, rounded up to
+// the next millisecond. It returns 0 without operations.
+func endOf(h *history.History, operations []int32) time.Duration {
 	if len(operations) == 0 {
-		return ""
+		return 0
 	}
 	var last int64
 	for _, i := range operations {
@@ -237,8 +237,7 @@ func describeTime(h *history.History, operations []int32) string {
 			last = max(last, o.Return)
 		}
 	}
-	roundedUp := time.Duration(last).Truncate(time.Millisecond) + time.Millisecond
-	return fmt.Sprintf("at %.3f s, ", roundedUp.Seconds())
+	return time.Duration(last).Truncate(time.Millisecond) + time.Millisecond
 }
 
 func undecidedReason(v *verdict.Result) string {

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/coordination"
@@ -80,6 +81,21 @@ type Result struct {
 	// Failures describes the violations. Unchecked gives the reasons why the run was inconclusive.
 	Failures  []string
 	Unchecked []string
+	Violation *Violation // of linearizability, or nil; Failures has its String
+}
+
+// Violation is the first contradiction in a history that is not linearizable.
+type Violation struct {
+	At       time.Duration // since Result.Began; 0 if no operation is named
+	Sentence string
+}
+
+// String describes the violation.
+func (v Violation) String() string {
+	if v.At == 0 {
+		return "the history is not linearizable: " + v.Sentence
+	}
+	return fmt.Sprintf("the history is not linearizable: at %.3f s, %s", v.At.Seconds(), v.Sentence)
 }
 
 // Verdict returns the run's verdict. A failure takes precedence over an inconclusive check.

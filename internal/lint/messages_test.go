@@ -3,6 +3,7 @@ package lint_test
 import (
 	"go/ast"
 	"go/token"
+	"go/types"
 	"regexp"
 	"slices"
 	"strings"
@@ -33,6 +34,31 @@ func TestNoMessageOfTheBinaryAssumesACheckout(t *testing.T) {
 				}
 				return true
 			})
+		}
+	}
+}
+
+// readsErrorText lists the files that search the text of an error, each with the reason.
+var readsErrorText = map[string]string{
+	"cluster/server/internal/grpcapi/etcd_errors.go": "no field of a gRPC status names the full budget",
+	"internal/harness/testcluster/cluster.go":        "the text is the output of another process",
+	"sim/check_etcd.go":                              "it checks what a client of etcd sees",
+	"sim/check_replacement.go":                       "it checks a decision against what an operator sees",
+	"sim/nodes/internal/workloads/lock_apis.go":      "etcd's client has no type for the error",
+}
+
+// A decision reads a field or a typed error, so that a new wording changes no behaviour.
+func TestNoDecisionSearchesTheTextOfAnError(t *testing.T) {
+	inRoot(t)
+	search := regexp.MustCompile(`^strings\.(Contains|HasPrefix|HasSuffix|Index|EqualFold)\(.*\.Error\(\)`)
+	for _, p := range sorted(loadPackages(t)) {
+		for name, f := range p.files {
+			for n := range ast.Preorder(f) {
+				call, ok := n.(*ast.CallExpr)
+				if ok && readsErrorText[name] == "" && search.MatchString(types.ExprString(call)) {
+					t.Errorf("%s: %s: use errors.Is, errors.As or a field", name, types.ExprString(call))
+				}
+			}
 		}
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"io"
 	"math/rand/v2"
 	"os"
-	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench"
@@ -70,8 +69,7 @@ type settings struct {
 
 	// binary is the executable that runs the nodes. command is the line that repeats the run.
 	binary, command string
-	program         string // the first word of command, quoted for a shell
-	helpCommand     string // the command whose --help explains the flags
+	program         string // runs lockstep in a suggested command; quoted for a shell
 	parentDir       string // of each run's directory
 	json            bool
 	out, errs       io.Writer
@@ -83,20 +81,19 @@ func Define(name string, flags *pflag.FlagSet) func(ctx context.Context, command
 	// These defaults are valid, so a subcommand may lack any flag. Clients overwrite existing keys.
 	t := &testbed{settings: settings{
 		flags: flags, arguments: []string{"lockstep-grpc"}, rounds: 1, connections: 1,
-		helpCommand: "lockstep bench " + name,
-		workload:    workload.Options{Mix: "put", Keys: 1, KeyBytes: 32, ValueBytes: 256},
-		model:       bench.Model{Arrivals: load.Poisson, InFlight: 4096, Workers: 1, For: time.Second},
+		workload: workload.Options{Mix: "put", Keys: 1, KeyBytes: 32, ValueBytes: 256},
+		model:    bench.Model{Arrivals: load.Poisson, InFlight: 4096, Workers: 1, For: time.Second},
 	}}
 	c := subcommands[name](t)
 	return func(ctx context.Context, command string, out, errs io.Writer) error {
 		t.out, t.errs, t.line = out, errs, progress.NewLine(errs)
-		t.program = strings.TrimSuffix(command, " bench "+name)
+		t.program = quote.Word(cmp.Or(t.binary, os.Args[0]))
 		err := t.complete(command)
 		if err == nil && c.validate != nil {
 			err = c.validate()
 		}
 		if err = cmp.Or(err, t.validate()); err != nil {
-			return exit.Wrap(exit.Usage, "see `"+t.helpCommand+" --help`", err)
+			return exit.Wrap(exit.Usage, "see `"+command+" --help`", err)
 		}
 		return t.use(ctx, c.run)
 	}

@@ -13,7 +13,6 @@ import (
 // slowCompare is `slowbench compare`: `bench compare` with slow disks, links or clients.
 func slowCompare(t *testbed) subcommand {
 	c, f := compare(t), t.flags
-	t.helpCommand = "slowbench compare"
 	f.StringVar(&t.binary, "binary", "bin/lockstep", "the lockstep binary of a SUBJECT that names none")
 	f.DurationVar(&t.model.Pause, "pause", 0, "how long each worker waits between its operations")
 	f.DurationVar(&t.syncDelay, "sync-delay", 0, "added to every sync of every node")

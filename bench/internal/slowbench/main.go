@@ -102,6 +102,7 @@ func execute(ctx context.Context, args []string, out, progress io.Writer) error 
 
 // compare runs `lockstep bench compare` with further flags for slow disks, links and clients.
 func compare(ctx context.Context, args []string, out, progress io.Writer) error {
+	const command = "go run ./bench/internal/slowbench compare"
 	f := pflag.NewFlagSet("slowbench compare", pflag.ContinueOnError)
 	f.Usage = func() {
 		fmt.Fprint(out, "Usage: slowbench compare SUBJECT... [flags]\n\n",
@@ -114,9 +115,9 @@ func compare(ctx context.Context, args []string, out, progress io.Writer) error 
 	if err := f.Parse(args); errors.Is(err, pflag.ErrHelp) {
 		return nil
 	} else if err != nil {
-		return exit.Wrap(exit.Usage, "see `slowbench compare --help`", err)
+		return exit.Wrap(exit.Usage, "see `"+command+" --help`", err)
 	}
-	return run(ctx, "go run ./bench/internal/slowbench compare", out, progress)
+	return run(ctx, command, out, progress)
 }
 
 // parseFlags returns the options, and the cells that the flags select.

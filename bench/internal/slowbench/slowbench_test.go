@@ -68,7 +68,7 @@ func TestCompareRefusesMistakesBeforeItStarts(t *testing.T) {
 	for args, want := range map[string]string{
 		"":                                   "SUBJECT",
 		"etcd --round-trip 5":                "missing unit",
-		"etcd --sync-delay -1s":              "negative; see `slowbench compare --help`",
+		"etcd --sync-delay -1s":              "negative; see `go run ./bench/internal/slowbench compare --help`",
 		"etcd --pause 1ms --rate 5":          "not both",
 		"etcd@127.0.0.1:1":                   "running store",
 		"etcd --round-trip 1s --nodes 1":     "several nodes",

@@ -1,7 +1,6 @@
 package chaos
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"io"
@@ -155,11 +154,10 @@ func (s *settings) fitToEngine(p *faults.Plan) error {
 // writePlans writes the fault plan to plan.yaml, and the part of it that the simulator can run to
 // sim.yaml.
 func (s *settings) writePlans(p *faults.Plan, dir string) error {
-	text, err := faults.Encode(p)
+	text, err := faults.EncodeFor(s.Command, p)
 	if err != nil {
 		return err
 	}
-	text = bytes.Replace(text, []byte("lockstep chaos"), []byte(s.Command), 1) // in the first line
 	if err := os.WriteFile(filepath.Join(dir, "plan.yaml"), text, 0o644); err != nil {
 		return err
 	}

@@ -18,7 +18,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -148,9 +147,9 @@ func simulate(
 			out.Failures = append(out.Failures, "linearizability: porcupine "+result.Check.DescribePorcupine())
 		}
 		for _, failure := range result.Failures {
-			if m := timedViolation.FindStringSubmatch(failure); m != nil {
-				after, _ := time.ParseDuration(m[2] + "s")
-				failure = sim.log.markFailure(result.Began.Add(after), "linearizability", m[1]+m[3])
+			if v := result.Violation; v != nil && v.At != 0 && failure == v.String() {
+				untimed := run.Violation{Sentence: v.Sentence}
+				failure = sim.log.markFailure(result.Began.Add(v.At), "linearizability", untimed.String())
 			}
 			out.Failures = append(out.Failures, withCheckName(failure))
 		}
@@ -184,9 +183,6 @@ func addCoordination(r *coordination.Report, out *outcome.Outcome) {
 		out.Failures = append(out.Failures, "leases: a lease has expired before Lease.Lost was closed")
 	}
 }
-
-// timedViolation matches chaos's report of a history that is not linearizable.
-var timedViolation = regexp.MustCompile(`(?s)^([^:]* linearizable: )at (\d+\.\d+) s, (.*)`)
 
 // withCheckName puts the name of a check before those failures of chaos that have none.
 func withCheckName(failure string) string {
