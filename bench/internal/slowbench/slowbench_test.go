@@ -67,7 +67,7 @@ func TestSloppyFlags(t *testing.T) {
 func TestCompareRefusesMistakesBeforeItStarts(t *testing.T) {
 	for args, want := range map[string]string{
 		"":                                   "SUBJECT",
-		"etcd --round-trip 5":                "missing unit",
+		"etcd --round-trip 5":                "must be a duration",
 		"etcd --sync-delay -1s":              "negative; see `go run ./bench/internal/slowbench compare --help`",
 		"etcd --pause 1ms --rate 5":          "not both",
 		"etcd@127.0.0.1:1":                   "running store",

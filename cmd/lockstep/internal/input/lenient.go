@@ -66,14 +66,19 @@ func isBuiltin(v pflag.Value) bool {
 func setLeniently(v pflag.Value, text string) error {
 	switch v.Type() {
 	case "int", "int32", "int64", "uint", "uint32", "uint64":
-		err := v.Set(normalizeInteger(text))
-		switch {
-		case errors.Is(err, strconv.ErrSyntax) && v.Type()[0] == 'u':
+		text = normalizeInteger(text)
+		if v.Set(text) == nil {
+			return nil
+		}
+		// The error of pflag does not say whether the text is no integer, or too large.
+		_, err := strconv.ParseInt(text, 0, 64)
+		switch isMalformed := errors.Is(err, strconv.ErrSyntax); {
+		case v.Type()[0] == 'u' && (isMalformed || strings.IndexAny(text, "+-") == 0):
 			return errors.New("write an integer from 0, such as 17")
-		case errors.Is(err, strconv.ErrSyntax):
+		case isMalformed:
 			return errors.New("write an integer, such as 17")
 		}
-		return err
+		return strconv.ErrRange
 	case "float64":
 		if strings.EqualFold(Unquote(text), "nan") { // NaN would pass every threshold
 			return errors.New("it is not a number")
