@@ -79,6 +79,12 @@ func setLeniently(v pflag.Value, text string) error {
 			return errors.New("write an integer, such as 17")
 		}
 		return strconv.ErrRange
+	case "uintSlice":
+		numbers := splitList(text)
+		for i, number := range numbers {
+			numbers[i] = leadingZeros.ReplaceAllString(number, "$1$2")
+		}
+		text = strings.Join(numbers, ",")
 	case "float64":
 		if strings.EqualFold(Unquote(text), "nan") { // NaN would pass every threshold
 			return errors.New("it is not a number")
@@ -129,8 +135,6 @@ func normalize(kind, text string) string {
 		if d, err := Duration(text); err == nil {
 			return d.String()
 		}
-	case "uintSlice":
-		return strings.Join(splitList(text), ",")
 	case "stringSlice":
 		var line strings.Builder
 		w := csv.NewWriter(&line)
