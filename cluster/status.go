@@ -23,8 +23,11 @@ type Status struct {
 	// KeepsUp is true if a leader is known and the node keeps up with it; see readiness. That is
 	// enough for reads and watches. Ready is the same, unless CannotForward is set.
 	KeepsUp, Ready bool
-	DataBytesMax   int64
-	DiskLow        bool
+	// Behind counts the entries that this node knows to be committed and has not applied. A
+	// follower that catches up may lack more.
+	Behind       uint64
+	DataBytesMax int64
+	DiskLow      bool
 	// AppendNanos is how long the oldest write to the log has been waiting for the disk, or 0.
 	// DiskHangs is true if that wait has reached hangElections election timeouts. The node then
 	// does not campaign, and gives up leadership if the other voters form a quorum without it.
@@ -124,6 +127,7 @@ func (n *Node) Status() Status {
 		StallNanos: n.stallNanos(), Resignations: n.stall.resignations, CannotForward: n.CannotForward(),
 	}
 	s.Ready = s.KeepsUp && !s.CannotForward
+	s.Behind = max(s.Commit, n.readiness.index, s.Applied) - s.Applied
 	for _, verdict := range n.health.slow {
 		s.Slow = append(s.Slow, verdict.SlowNode)
 	}

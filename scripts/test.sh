@@ -32,6 +32,8 @@ unraced_tests=Test$(any_of APutAllocatesLittleMoreThanGRPCDoes ChangesAgainstThe
 	LongHistoryTakesLinearTimeAndMemory '(Locks|Tiers)AgreeWithPorcupine' OrderAtSize PlansOfTheSimulator \
 	'Porcupine(Jepsen|KeyValue)Logs' PorcupineConfirmsLongHistories SalvageAgreesWithRecovery \
 	SearchAgreesWithExhaustiveSearch SoundHistoriesPass)
+# This test of internal/e2e runs alone, because real alerts would report a starved machine.
+alone=TestMonitoringShowsTheTrueState
 
 # Go's test cache sees the test binary, and the files and variables that it reads, but no other
 # program. So a package is not cached if it or its tests import one of these.
@@ -91,7 +93,8 @@ short() {
 
 all_plain() {
 	all=$(packages '') || exit 1
-	plain $full $(echo "$all" | grep -xE "./$unraced")
+	plain $full -skip "^$alone\$" $(echo "$all" | grep -xE "./$unraced")
+	plain $full -run "^$alone\$" ./internal/e2e
 	# The packages of those tests are searched for, so that each test that all_race skips runs here.
 	plain $full -run "^$unraced_tests\$" $(for dir in $all; do
 		if grep -qsE "^func $unraced_tests\(" "$dir"/*_test.go; then echo "$dir"; fi

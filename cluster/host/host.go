@@ -104,6 +104,7 @@ type Host struct {
 	lastSave      *saveJob   // only the event loop uses it
 	installMu     sync.Mutex // held while a received snapshot is installed
 	snapshotSlot  snapshotSlot
+	catchUp       catchUpProgress
 
 	ctx        context.Context // cancelled to stop all goroutines immediately
 	cancel     context.CancelCauseFunc

@@ -6,6 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/statustext"
 )
 
 var _ replica.LogReader = (*loop)(nil)
@@ -27,22 +28,12 @@ func (l *loop) ReadLog(read *cluster.LogRead) {
 	})
 }
 
-// resendReasons says for each cause why a follower needs another snapshot, and what to do.
-var resendReasons = map[cluster.ResendCause]string{
-	cluster.ResendBacklog: "it can't keep up with the writes; give it a faster link or disk, or write less " +
-		"until it is ready",
-	cluster.ResendSilence:    "it did not respond for too long; check its log and its link",
-	cluster.ResendDiskSpace:  "this node's disk has no room for the entries that it lacks; free some space",
-	cluster.ResendUnreadable: "this node could not read the entries that it lacks; check this node's disk",
-	cluster.ResendNewLeader:  "the leader has changed, and this node has not kept the entries that it lacks",
-}
-
 // logResend warns if the peer is about to get a snapshot although it has not caught up from the
 // last one.
 func (l *loop) logResend(peer uint64) {
 	for _, p := range l.replica.Node().Status().Peers {
 		if p.ID == peer && p.Resend != 0 {
-			l.host.log.Warn("a follower needs another snapshot: "+resendReasons[p.Resend],
+			l.host.log.Warn("a follower needs another snapshot: "+statustext.Resend(p.Resend),
 				"peer", cluster.NodeNumber(peer))
 		}
 	}

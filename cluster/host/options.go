@@ -116,7 +116,7 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 	c := &h.config
 	return server.Options{
 		Backend: h, Logger: h.log, LogLevel: d.LogLevel, Registerer: &h.registered, Gatherer: registry,
-		Tracer: h.tracer, Waiting: h.waitReason, ConnectedPeers: h.connectedPeers,
+		Tracer: h.tracer, Waiting: h.waitReason, ConnectedPeers: h.connectedPeers, Progress: h.catchUp.String,
 		Cluster: c.Cluster, Version: d.Version, TLS: h.security.clientTLSConfig(), Access: h.security.access,
 		RequestTimeout: time.Duration(c.Server.RequestTimeout), Writes: c.Server.Writes,
 		FollowerReads: c.Server.FollowerReads, CORSOrigins: c.Server.CORSOrigins, ConnectionsMax: h.descriptors.clients,

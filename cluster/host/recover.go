@@ -111,12 +111,10 @@ func (h *Host) recover() (node *cluster.Node, replay time.Duration, err error) {
 	if c.FoundingVersion, err = h.store.FoundingVersion(); err != nil {
 		return nil, 0, err
 	}
-	replayBegan, logged := time.Now(), time.Now()
+	replayBegan, p := time.Now(), h.newProgress("replaying the log")
+	defer h.catchUp.hide(p)
 	r.Progress = func(bytes, total int64) error {
-		if time.Since(logged) >= progressInterval {
-			logged = time.Now()
-			h.log.Info("replaying the log", "bytes", bytes, "of-bytes", total)
-		}
+		h.catchUp.show(p, bytes, total)
 		return h.ctx.Err()
 	}
 	if node, err = cluster.New(c, r); err != nil {

@@ -115,29 +115,6 @@ func (h *Host) failIfStoreFailed() {
 	}
 }
 
-// transferProgress periodically logs the progress of a snapshot transfer.
-type transferProgress struct {
-	host         *Host
-	text         string
-	peer, index  uint64
-	bytes, total int64
-	began, last  time.Time
-}
-
-func (h *Host) newTransferProgress(text string, peer, index uint64, total int64) *transferProgress {
-	now := time.Now()
-	return &transferProgress{host: h, text: text, peer: peer, index: index, total: total, began: now, last: now}
-}
-
-func (p *transferProgress) add(n int) {
-	p.bytes += int64(n)
-	if now := time.Now(); now.Sub(p.last) >= progressInterval {
-		p.last = now
-		p.host.log.Info(p.text, "peer", cluster.NodeNumber(p.peer), "index", p.index,
-			"bytes", p.bytes, "of-bytes", p.total)
-	}
-}
-
 // sendSnapshot streams the snapshot of a MsgSnap to its recipient on a new goroutine, and reports
 // the result to the replica. The event loop calls it.
 func (h *Host) sendSnapshot(m *raftpb.Message) {
@@ -182,14 +159,16 @@ func (h *Host) streamSnapshot(header transport.SnapshotHeader) (bytes int64, err
 	}
 	defer r.Close()
 	header.Bytes = r.Bytes()
-	p := h.newTransferProgress("sending a snapshot", header.Message.GetTo(), header.Mark().Index, r.Bytes())
+	p := h.newProgress("sending a snapshot",
+		"peer", cluster.NodeNumber(header.Message.GetTo()), "index", header.Mark().Index)
 	err = h.transport.SendSnapshot(h.ctx, header, func() ([]byte, error) {
 		chunk, err := r.Next()
 		h.replaceIfUnreadable(header.Mark().Index, err)
-		p.add(len(chunk))
+		bytes += int64(len(chunk))
+		p.update(bytes, r.Bytes())
 		return chunk, err
 	})
-	return p.bytes, err
+	return bytes, err
 }
 
 // errTransferBusy refuses a second snapshot while one is being received.
@@ -231,12 +210,16 @@ func (h *Host) receiveSnapshot(in *transport.SnapshotReceiver) (*cluster.Staged,
 	if err != nil {
 		return nil, 0, err
 	}
-	p := h.newTransferProgress("receiving a snapshot", in.From, in.Mark().Index, in.Bytes)
+	p := h.newProgress("receiving a snapshot", "peer", cluster.NodeNumber(in.From), "index", in.Mark().Index)
+	defer h.catchUp.hide(p)
+	h.catchUp.show(p, 0, in.Bytes)
+	var bytes int64
 	meta, err := cluster.CheckSnapshot(machineOptions(&h.config), func() ([]byte, error) {
 		chunk, err := in.Next()
 		if err == nil {
 			err = errors.Join(h.ctx.Err(), w.Write(chunk))
-			p.add(len(chunk))
+			bytes += int64(len(chunk))
+			h.catchUp.show(p, bytes, in.Bytes)
 		}
 		return chunk, err
 	})
@@ -245,12 +228,12 @@ func (h *Host) receiveSnapshot(in *transport.SnapshotReceiver) (*cluster.Staged,
 	}
 	if err != nil {
 		w.Abort()
-		return nil, p.bytes, err
+		return nil, bytes, err
 	}
 	if err := w.Commit(); err != nil {
-		return nil, p.bytes, err
+		return nil, bytes, err
 	}
-	return &cluster.Staged{Meta: meta}, p.bytes, nil
+	return &cluster.Staged{Meta: meta}, bytes, nil
 }
 
 // installSnapshot replaces the state machine, on a new goroutine, with that of the snapshot whose
@@ -299,12 +282,12 @@ func (h *Host) loadSnapshot(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, er
 
 // readSnapshot builds a state machine from an open snapshot file.
 func (h *Host) readSnapshot(r *storage.SnapshotReader) (*kv.Machine, kv.Meta, error) {
-	mark, bytes, logged := r.Mark(), 0, time.Now()
+	mark, bytes := r.Mark(), int64(0)
+	p := h.newProgress("loading a snapshot", "index", mark.Index)
+	defer h.catchUp.hide(p)
 	machine, meta, err := cluster.RestoreMachine(machineOptions(&h.config), func() ([]byte, error) {
-		if bytes += len(r.Raw()); time.Since(logged) >= progressInterval {
-			logged = time.Now()
-			h.log.Info("loading a snapshot", "index", mark.Index, "bytes", bytes, "of-bytes", r.Bytes())
-		}
+		bytes += int64(len(r.Raw()))
+		h.catchUp.show(p, bytes, r.Bytes())
 		if err := h.ctx.Err(); err != nil {
 			return nil, err
 		}

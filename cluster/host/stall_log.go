@@ -36,8 +36,7 @@ func (l *stallLog) update(log *slog.Logger, s *cluster.Status) {
 	l.resignations, l.stalled = s.Resignations, stalled
 	if s.Overloaded && time.Since(l.overloadedAt) >= stallLogEvery {
 		l.overloadedAt = time.Now()
-		log.Warn("writes are refused as overloaded, because they arrive faster than a quorum's links or disks " +
-			"carry them: write less, or repair the slow or missing nodes")
+		log.Warn(statustext.Overloaded)
 	}
 	if s.Role.Leader == 0 || s.CannotForward == l.cannotForward {
 		return // an election says nothing about the link

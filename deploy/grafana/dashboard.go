@@ -1,6 +1,9 @@
 package main
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
 // These types cover the parts of Grafana's dashboard format that are used here. Grafana's SDK would
 // add dozens of modules.
@@ -79,6 +82,8 @@ type target struct {
 	Datasource   *datasource `json:"datasource"`
 	Expr         string      `json:"expr"`
 	LegendFormat string      `json:"legendFormat"`
+	// Instant asks only for the present value. A range's last value may be that of a dead node.
+	Instant bool `json:"instant,omitempty"`
 }
 
 const (
@@ -88,14 +93,20 @@ const (
 	panelsInRow = 3
 )
 
-func newDashboard(rows []row) dashboard {
+func newDashboard(stats []stat, rows []row) dashboard {
 	d := dashboard{
 		UID: "lockstep", Title: "Lockstep", Tags: []string{"lockstep"}, SchemaVersion: 39, Editable: true,
 		GraphTooltip: 1, Refresh: "10s", Description: "Made by `make generate` from deploy/grafana.",
 		Time:       timeRange{"now-30m", "now"},
 		Templating: templating{variables()},
 	}
-	y := 0
+	d.add(grafanaPanel{Type: "row", Title: "Cluster", GridPos: gridPosition{1, gridWidth, 0, 0}})
+	for i, s := range stats {
+		pane, width := s.toGrafana(), gridWidth/len(stats)
+		pane.GridPos = gridPosition{statHeight, width, i * width, 1}
+		d.add(pane)
+	}
+	y := 1 + statHeight
 	for _, r := range rows {
 		d.add(grafanaPanel{Type: "row", Title: r.title, GridPos: gridPosition{1, gridWidth, 0, y}})
 		y = d.addRow(r, y+1)
@@ -125,20 +136,16 @@ func (d *dashboard) add(p grafanaPanel) {
 
 // addRow lays out the row's panels in a grid that starts at y, and returns the y of the next row.
 func (d *dashboard) addRow(r row, y int) int {
-	across, height := panelsInRow, panelHeight
-	if r.stats {
-		across, height = len(r.panels), statHeight
-	}
-	width := gridWidth / across
+	const across, width, height = panelsInRow, gridWidth / panelsInRow, panelHeight
 	for i, p := range r.panels {
-		pane := p.toGrafana(r.stats)
+		pane := p.toGrafana()
 		pane.GridPos = gridPosition{height, width, i % across * width, y + i/across*height}
 		d.add(pane)
 	}
 	return y + (len(r.panels)+across-1)/across*height
 }
 
-func (p panel) toGrafana(number bool) grafanaPanel {
+func (p panel) toGrafana() grafanaPanel {
 	g := grafanaPanel{Type: "timeseries", Title: p.title, Description: p.description, Datasource: selectedDatasource,
 		FieldConfig: &fieldConfig{
 			map[string]any{
@@ -151,21 +158,33 @@ func (p panel) toGrafana(number bool) grafanaPanel {
 			"legend":  map[string]any{"displayMode": "list", "placement": "bottom", "showLegend": true},
 			"tooltip": map[string]any{"mode": "multi", "sort": "desc"},
 		}}
-	if number {
-		g.Type = "stat"
-		g.FieldConfig = &fieldConfig{map[string]any{"unit": p.unit}, []any{}}
-		g.Options = map[string]any{
-			"graphMode": "area", "colorMode": "none", "reduceOptions": map[string]any{"calcs": []string{"lastNotNull"}},
-		}
-	}
 	for i, q := range p.queries {
-		g.Targets = append(g.Targets, target{string(rune('A' + i)), selectedDatasource, q.expand(), q.legend})
+		g.Targets = append(g.Targets, target{
+			RefID: string(rune('A' + i)), Datasource: selectedDatasource, Expr: expand(q.expr), LegendFormat: q.legend,
+		})
 	}
 	return g
 }
 
+func (s stat) toGrafana() grafanaPanel {
+	steps := []map[string]any{
+		{"color": cmp.Or(s.lowColor, "text"), "value": nil}, {"color": cmp.Or(s.highColor, "text"), "value": 1},
+	}
+	return grafanaPanel{
+		Type: "stat", Title: s.title, Description: s.description, Datasource: selectedDatasource,
+		FieldConfig: &fieldConfig{map[string]any{
+			"unit": s.unit, "noValue": "unknown", "color": map[string]any{"mode": "thresholds"},
+			"thresholds": map[string]any{"mode": "absolute", "steps": steps},
+		}, []any{}},
+		Options: map[string]any{
+			"graphMode": "none", "colorMode": "value", "reduceOptions": map[string]any{"calcs": []string{"last"}},
+		},
+		Targets: []target{{RefID: "A", Datasource: selectedDatasource, Expr: expand(s.expr), Instant: true}},
+	}
+}
+
 // expand replaces the two abbreviations in a query: {@ becomes the label selector for the selected
 // nodes, and [@] the rate interval.
-func (q query) expand() string {
-	return strings.NewReplacer("{@", `{job="$job",instance=~"$instance"`, "[@]", "[$__rate_interval]").Replace(q.expr)
+func expand(expr string) string {
+	return strings.NewReplacer("{@", `{job="$job",instance=~"$instance"`, "[@]", "[$__rate_interval]").Replace(expr)
 }

@@ -16,7 +16,7 @@ func main() {
 		fmt.Fprintln(os.Stderr, "usage: grafana FILE")
 		os.Exit(64)
 	}
-	if err := os.WriteFile(os.Args[1], encode(newDashboard(rows)), 0o644); err != nil {
+	if err := os.WriteFile(os.Args[1], encode(newDashboard(stats, rows)), 0o644); err != nil {
 		fmt.Fprintln(os.Stderr, "grafana:", err)
 		os.Exit(1)
 	}

@@ -12,7 +12,7 @@ import (
 func TestTheDashboardIsWhatTheProgramWrites(t *testing.T) {
 	file, err := os.ReadFile("provisioning/dashboards/lockstep.json")
 	require.NoError(t, err)
-	require.True(t, string(encode(newDashboard(rows))) == string(file), "run make generate")
+	require.True(t, string(encode(newDashboard(stats, rows))) == string(file), "run make generate")
 }
 
 var (
@@ -29,6 +29,9 @@ func TestQueriesNameMetricsThatExist(t *testing.T) {
 	require.NoError(t, err)
 	named := metricForm.FindAllString(string(rules), -1)
 	require.NotEmpty(t, named)
+	for _, s := range stats {
+		named = append(named, metricForm.FindAllString(s.expr, -1)...)
+	}
 	for _, r := range rows {
 		for _, p := range r.panels {
 			require.NotEmpty(t, p.queries, p.title)

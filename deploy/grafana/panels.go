@@ -4,7 +4,6 @@ import "fmt"
 
 type row struct {
 	title  string
-	stats  bool // show single numbers instead of graphs
 	panels []panel
 }
 
@@ -38,18 +37,51 @@ func p99ByInstance(histogram string) []query {
 
 func byInstance(expr string) []query { return []query{{expr, "{{instance}}"}} }
 
+// stat is a number in the first row.
+type stat struct {
+	title, unit, description, expr string
+	// lowColor is the color of a value below 1, and highColor that of the others. The default is
+	// the color of text.
+	lowColor, highColor string
+}
+
+// stats describe the present. A node that is down has no samples, so where no node responds, a
+// count falls back to 0, and a measurement shows that it is unknown.
+var stats = []stat{
+	{title: "Leader", unit: "none", description: "Node id of the leader, or 0 if there is none.",
+		expr: "max(lockstep_raft_leader{@}) or vector(0)", lowColor: "red"},
+	{title: "Nodes ready", unit: "none", lowColor: "red",
+		description: "Nodes that know a leader and keep up with it. lockstep status says why a node does not.",
+		expr:        "sum(lockstep_ready{@}) or vector(0)"},
+	{title: "No commit for", unit: "s", highColor: "red",
+		description: "For how long the leader has made no progress with its writes; 0 below six election timeouts.",
+		expr:        "max(lockstep_raft_stall_seconds{@} and lockstep_raft_is_leader{@} == 1)"},
+	{title: "Full disks", unit: "none", description: "Nodes whose free disk space is below storage.disk-reserve.",
+		expr: "sum(lockstep_disk_low{@})", highColor: "red"},
+	{title: "Operations", unit: "ops", description: "Without probes, pages and requests for the status.",
+		expr: currentRate(`lockstep_requests_total{@,method!~"health|page|status|members"}`)},
+	{title: "Failures", unit: "ops", description: "Operations that were refused or have an unknown outcome.",
+		expr: currentRate("lockstep_request_failures_total{@}")},
+	{title: "Keys", unit: "short", description: "On the node that has applied the most of the log.",
+		expr: onNewestNode("lockstep_kv_keys{@}")},
+	{title: "Data limit used", unit: "percentunit", description: "At the limit, kv.data-bytes-max, puts are refused.",
+		expr: onNewestNode("lockstep_kv_data_bytes{@} / lockstep_kv_data_limit_bytes{@}")},
+}
+
+// currentRate returns a query for the rate of a counter on the nodes that respond. It covers a
+// minute, or two samples if they are further apart. Grafana's rate interval would grow with the
+// dashboard's time range.
+func currentRate(counter string) string {
+	return fmt.Sprintf("sum((rate(%[1]s[1m]) or irate(%[1]s[5m])) and %[1]s) or 0 * count(lockstep_ready{@})", counter)
+}
+
+// onNewestNode returns a query for a property of the store that ignores the nodes that lag, and so
+// may still have deleted keys.
+func onNewestNode(expr string) string {
+	return fmt.Sprintf("max(%s and topk(1, lockstep_raft_applied_index{@}))", expr)
+}
+
 var rows = []row{
-	{title: "Cluster", stats: true, panels: []panel{
-		{"Leader", "none", "Node id of the leader, or 0 if there is none.", []query{{"max(lockstep_raft_leader{@})", ""}}},
-		{"Nodes ready", "none", "Nodes that know a leader and have applied what was committed.",
-			[]query{{"sum(lockstep_ready{@})", ""}}},
-		{"Operations", "ops", "", []query{{"sum(rate(lockstep_requests_total{@}[@]))", ""}}},
-		{"Failures", "ops", "Operations that were refused or have an unknown outcome.",
-			[]query{{"sum(rate(lockstep_request_failures_total{@}[@]))", ""}}},
-		{"Keys", "short", "", []query{{"max(lockstep_kv_keys{@})", ""}}},
-		{"Data limit used", "percentunit", "At the limit, kv.data-bytes-max, puts are refused.",
-			[]query{{"max(lockstep_kv_data_bytes{@} / lockstep_kv_data_limit_bytes{@})", ""}}},
-	}},
 	{title: "Requests", panels: []panel{
 		{"Operations by transport and method", "ops", "",
 			[]query{{"sum by (transport, method) (rate(lockstep_requests_total{@}[@]))", "{{transport}} {{method}}"}}},
@@ -79,6 +111,7 @@ var rows = []row{
 	}},
 	{title: "Raft", panels: []panel{
 		{"Leader", "none", "1 while the node is the leader.", byInstance("lockstep_raft_is_leader{@}")},
+		{"Ready", "none", "1 while the node knows a leader and keeps up with it.", byInstance("lockstep_ready{@}")},
 		{"Term", "none", "If the term rises without a new leader, elections are failing.",
 			byInstance("lockstep_raft_term{@}")},
 		{"Elections", "none", "Leaders that a node saw elected.",

@@ -40,6 +40,30 @@ groups:
           description: The leader has not heard from it for 5 minutes, so the cluster may tolerate one failure less. Start the node, replace it, or remove the member.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepmemberabsent
 
+      # A node runs but does not serve, although the cluster has a leader. The cluster may tolerate
+      # one failure less. `lockstep status` gives the reason:
+      #
+      # - `no leader known`: the node can't reach the others, or they refuse it; its log says which.
+      #   A new node waits for [`lockstep member add`](docs/members.md).
+      # - `receiving a snapshot`, `loading a snapshot`, `replaying the log`, `catching up`: wait while
+      #   the figures rise. If one snapshot follows another, see
+      #   [A follower does not catch up](#a-follower-does-not-catch-up).
+      # - `can't forward writes`, `waiting for the leader`, `waiting for a majority`: see
+      #   [Writes fail although all nodes run](#writes-fail-although-all-nodes-run).
+      # - `a write to its disk has not returned`: see [LockstepDiskHangs](#lockstepdiskhangs).
+      - alert: LockstepNodeNotReady
+        # The average also covers a node that is ready now and then. A node that is down, one that
+        # waits to be replaced and a cluster without a leader have their own alerts.
+        expr: >-
+          (avg_over_time(lockstep_ready[2m]) and lockstep_awaiting_replacement == 0
+          and on (namespace, job) max_over_time(lockstep_raft_is_leader[1m]) == 1) < 0.5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is not ready"
+          description: It has hardly served for 5 minutes, so the cluster may tolerate one failure less. lockstep status gives the reason.
+          runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodenotready
+
       # No node reports that it leads, so the cluster serves only stale reads. The alert also fires
       # for an hour after you delete a cluster.
       #
@@ -59,6 +83,19 @@ groups:
           summary: "{{ $labels.job }} has no leader"
           description: Nothing can be written or read, except for stale reads. A majority of the voters must run and reach each other.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnoleader
+
+      # The cluster has a leader, but its log entries don't reach the disks of a majority. So writes
+      # fail, although reads may work and all nodes may be ready. Follow [Writes fail although all
+      # nodes run](#writes-fail-although-all-nodes-run).
+      - alert: LockstepCommitsStall
+        # The range keeps the alert firing while one stalled leader follows another.
+        expr: max by (namespace, job) (max_over_time(lockstep_raft_stall_seconds[1m])) > 0
+        for: 90s
+        labels: {severity: critical}
+        annotations:
+          summary: "the leader of {{ $labels.job }} commits nothing"
+          description: Writes fail. Check the MTU and the firewalls between the nodes, and the followers' disks and memory.
+          runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepcommitsstall
 
       # One node may have the only copy of acknowledged writes, even if the cluster still serves.
       # **Keep every data directory, and replace no node**, whatever other alerts advise. Follow [A

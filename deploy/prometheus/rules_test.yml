@@ -391,3 +391,49 @@ tests:
               runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepcontradiction
       - {eval_time: 6m30s, alertname: LockstepContradiction, exp_alerts: *contradiction}
       - {eval_time: 11m, alertname: LockstepContradiction, exp_alerts: []}
+
+  - name: a node is hardly ever ready; others catch up in time, are down, or wait to be replaced
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_raft_is_leader{job="lockstep", instance="a"}', values: "1x10 0x1 1x70"} # an election
+      - {series: 'lockstep_ready{job="lockstep", instance="b"}', values: "0x9 1 0x9 1 0x17 1x40"}
+      - {series: 'lockstep_awaiting_replacement{job="lockstep", instance="b"}', values: "0x80"}
+      - {series: 'lockstep_ready{job="lockstep", instance="c"}', values: "1x7 0x15 1x56"}
+      - {series: 'lockstep_awaiting_replacement{job="lockstep", instance="c"}', values: "0x80"}
+      - {series: 'lockstep_ready{job="lockstep", instance="d"}', values: "0x17 stale"}
+      - {series: 'lockstep_awaiting_replacement{job="lockstep", instance="d"}', values: "0x17 stale"}
+      - {series: 'lockstep_ready{job="lockstep", instance="e"}', values: "0x80"}
+      - {series: 'lockstep_awaiting_replacement{job="lockstep", instance="e"}', values: "1x80"}
+      - {series: 'lockstep_ready{job="lockstep-leaderless", instance="f"}', values: "0x80"}
+      - {series: 'lockstep_awaiting_replacement{job="lockstep-leaderless", instance="f"}', values: "0x80"}
+      - {series: 'lockstep_raft_is_leader{job="lockstep-leaderless", instance="f"}', values: "0x80"}
+    alert_rule_test:
+      - {eval_time: 4m45s, alertname: LockstepNodeNotReady}
+      - eval_time: 5m15s
+        alertname: LockstepNodeNotReady
+        exp_alerts: &not_ready
+          - exp_labels: {severity: warning, job: lockstep, instance: b}
+            exp_annotations:
+              summary: b is not ready
+              description: It has hardly served for 5 minutes, so the cluster may tolerate one failure less. lockstep status gives the reason.
+              runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodenotready
+      - {eval_time: 8m, alertname: LockstepNodeNotReady, exp_alerts: *not_ready}
+      - {eval_time: 12m, alertname: LockstepNodeNotReady}
+
+  - name: one stalled leader follows another; a single short stall fires nothing
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_raft_stall_seconds{job="lockstep", instance="a"}', values: "5 20 0x4 5+15x5 0x20 5 0x20"}
+      - {series: 'lockstep_raft_stall_seconds{job="lockstep", instance="b"}', values: "0x2 5 20 35 0x50"}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: LockstepCommitsStall
+        exp_alerts:
+          - exp_labels: {severity: critical, job: lockstep}
+            exp_annotations:
+              summary: the leader of lockstep commits nothing
+              description: Writes fail. Check the MTU and the firewalls between the nodes, and the followers' disks and memory.
+              runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepcommitsstall
+      - {eval_time: 5m, alertname: LockstepCommitsStall}
+      - {eval_time: 9m15s, alertname: LockstepCommitsStall}
+      - {eval_time: 10m, alertname: LockstepCommitsStall}

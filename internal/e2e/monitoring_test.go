@@ -1,19 +1,12 @@
 package e2e
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
-	"net/http"
-	"net/url"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -71,47 +64,6 @@ func keepBusy(t *testing.T, c *testcluster.Cluster) {
 	}
 }
 
-// prometheus is a server on loopback, by its address.
-type prometheus string
-
-// startPrometheus runs Prometheus by the script that `lockstep up` has written, with shorter
-// intervals. The configuration is that of compose.yaml, except for the targets.
-func startPrometheus(t *testing.T, c *testcluster.Cluster) prometheus {
-	file := filepath.Join(c.Dir, "prometheus", "prometheus.yml")
-	text, err := os.ReadFile(file)
-	require.NoError(t, err)
-	config := string(text)
-	for from, to := range map[string]string{
-		"scrape_interval: 5s": "scrape_interval: 500ms", "evaluation_interval: 15s": "evaluation_interval: 1s",
-	} {
-		require.Contains(t, config, from)
-		config = strings.Replace(config, from, to, 1)
-	}
-	require.NoError(t, os.WriteFile(file, []byte(config), 0o600))
-	ports, err := testcluster.FreePorts(1)
-	require.NoError(t, err)
-	p := prometheus(fmt.Sprintf("127.0.0.1:%d", ports.HTTP))
-	server := exec.Command(filepath.Join(c.Dir, "prometheus", "run"), "--log.level=warn")
-	server.Env = append(os.Environ(), fmt.Sprint("PROMETHEUS_PORT=", ports.HTTP))
-	server.Stderr = os.Stderr
-	require.NoError(t, server.Start())
-	t.Cleanup(func() {
-		_ = server.Process.Signal(syscall.SIGTERM)
-		_ = server.Wait()
-	})
-	return p
-}
-
-// ask fills in an answer of the API.
-func (p prometheus) ask(path string, answer any) error {
-	r, err := http.Get("http://" + string(p) + "/api/v1/" + path)
-	if err != nil {
-		return err
-	}
-	defer r.Body.Close()
-	return json.NewDecoder(r.Body).Decode(answer)
-}
-
 // missing are the queries that give no number, and why.
 func (p prometheus) missing(queries map[string]string) (out []string) {
 	for name, query := range queries {
@@ -120,25 +72,6 @@ func (p prometheus) missing(queries map[string]string) (out []string) {
 		}
 	}
 	return out
-}
-
-// problem says why a query gives no number; empty if it gives one.
-func (p prometheus) problem(query string) string {
-	var answer struct {
-		Error string
-		Data  struct {
-			Result []struct{ Value [2]any }
-		}
-	}
-	if err := p.ask("query?query="+url.QueryEscape(query), &answer); err != nil {
-		return err.Error()
-	}
-	for _, r := range answer.Data.Result {
-		if r.Value[1] != "NaN" {
-			return ""
-		}
-	}
-	return "no data " + answer.Error
 }
 
 // comparison is the form of every alert's expression.
@@ -168,20 +101,10 @@ func (p prometheus) alertQueries(t *testing.T) map[string]string {
 
 // dashboardQueries are those of all panels, as Grafana would send them.
 func dashboardQueries(t *testing.T) map[string]string {
-	text, err := os.ReadFile("../../deploy/grafana/provisioning/dashboards/lockstep.json")
-	require.NoError(t, err)
-	var dashboard struct {
-		Panels []struct {
-			Title   string
-			Targets []struct{ RefID, Expr string }
-		}
-	}
-	require.NoError(t, json.Unmarshal(text, &dashboard))
-	chosen := strings.NewReplacer("$job", "lockstep", "$instance", ".*", "$__rate_interval", "10s")
 	queries := map[string]string{}
-	for _, p := range dashboard.Panels {
+	for _, p := range dashboardPanels(t, "lockstep") {
 		for _, q := range p.Targets {
-			queries[p.Title+" "+q.RefID] = chosen.Replace(q.Expr)
+			queries[p.Type+" "+p.Title+" "+q.RefID] = q.Expr
 		}
 	}
 	return queries

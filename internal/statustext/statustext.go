@@ -1,5 +1,5 @@
-// Package statustext has the words for a slow node, a stall, a replacement and a contradiction, so
-// that the log, the metrics, the status page and `lockstep status` use the same ones.
+// Package statustext has the words for a node's trouble, such as a stall or a full disk, so that
+// the log, the metrics, the status page and `lockstep status` use the same ones.
 package statustext
 
 import (
@@ -17,6 +17,47 @@ const (
 	LinkAdvice  = "check the MTU and the firewalls between the nodes"
 	StallAdvice = LinkAdvice + ", and the followers' disks and memory"
 )
+
+// Overloaded is a sentence, without its period, about a leader that refuses writes.
+const Overloaded = "writes are refused as overloaded, because they arrive faster than a quorum's links or disks " +
+	"carry them: write less, or repair the slow or missing nodes"
+
+// Resend says why a follower needs another snapshot, and what to do.
+func Resend(c cluster.ResendCause) string {
+	return map[cluster.ResendCause]string{
+		cluster.ResendBacklog: "it can't keep up with the writes; give it a faster link or disk, or write less " +
+			"until it is ready",
+		cluster.ResendSilence:    "it did not respond for too long; check its log and its link",
+		cluster.ResendDiskSpace:  "the leader's disk has no room for the entries that it lacks; free some space",
+		cluster.ResendUnreadable: "the leader could not read the entries that it lacks; check the leader's disk",
+		cluster.ResendNewLeader:  "the leader has changed, and has not kept the entries that it lacks",
+	}[c]
+}
+
+// dataWarningShare is the share of the data limit at which Warnings begins to warn.
+const dataWarningShare = .9
+
+// Warnings returns sentences, without their periods, about what makes a node refuse writes, and
+// about its followers that need another snapshot. s must have node numbers, and dataBytes is the
+// size of the node's data.
+func Warnings(s *cluster.Status, dataBytes int64) (list []string) {
+	for _, p := range s.Peers {
+		if p.Resend != 0 {
+			list = append(list, fmt.Sprintf("node %d has needed another snapshot: %s", p.ID, Resend(p.Resend)))
+		}
+	}
+	if s.Overloaded {
+		list = append(list, Overloaded)
+	}
+	if s.DiskLow {
+		list = append(list, "the disk is nearly full, so puts are refused while the node leads: free some space")
+	}
+	if limit := float64(s.DataBytesMax); limit > 0 && float64(dataBytes) >= dataWarningShare*limit {
+		list = append(list, fmt.Sprintf("the store has reached %.0f%% of its data limit, above which puts are "+
+			"refused: delete keys, or give the nodes more memory", 100*float64(dataBytes)/limit))
+	}
+	return list
+}
 
 // Stall returns a sentence, without its period, about a leader that commits nothing.
 func Stall(leader uint64, lasted time.Duration) string {

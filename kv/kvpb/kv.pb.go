@@ -4283,6 +4283,9 @@ type StatusResponse struct {
 	StallNanos uint64 `protobuf:"varint,33,opt,name=stall_nanos,json=stallNanos,proto3" json:"stall_nanos,omitempty"`
 	// This node is not ready because it has no link on which it can forward writes to the leader.
 	CannotForward bool `protobuf:"varint,34,opt,name=cannot_forward,json=cannotForward,proto3" json:"cannot_forward,omitempty"`
+	// Why this node is not ready, with the progress of a transfer, as text for people. It is empty if
+	// the node is ready, and in earlier releases.
+	UnreadyReason string `protobuf:"bytes,35,opt,name=unready_reason,json=unreadyReason,proto3" json:"unready_reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4553,6 +4556,13 @@ func (x *StatusResponse) GetCannotForward() bool {
 		return x.CannotForward
 	}
 	return false
+}
+
+func (x *StatusResponse) GetUnreadyReason() string {
+	if x != nil {
+		return x.UnreadyReason
+	}
+	return ""
 }
 
 // Contradiction is evidence that a data directory is not the one that the cluster relies on.
@@ -5756,7 +5766,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12!\n" +
 	"\fgrpc_address\x18\x03 \x01(\tR\vgrpcAddress\x12!\n" +
 	"\fhttp_address\x18\x04 \x01(\tR\vhttpAddress\"\x0f\n" +
-	"\rStatusRequest\"\xef\b\n" +
+	"\rStatusRequest\"\x96\t\n" +
 	"\x0eStatusResponse\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\x04R\x04node\x12\x12\n" +
@@ -5797,7 +5807,8 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x06engine\x18  \x01(\tR\x06engine\x12\x1f\n" +
 	"\vstall_nanos\x18! \x01(\x04R\n" +
 	"stallNanos\x12%\n" +
-	"\x0ecannot_forward\x18\" \x01(\bR\rcannotForward\"g\n" +
+	"\x0ecannot_forward\x18\" \x01(\bR\rcannotForward\x12%\n" +
+	"\x0eunready_reason\x18# \x01(\tR\runreadyReason\"g\n" +
 	"\rContradiction\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04peer\x18\x02 \x01(\x04R\x04peer\x12\x14\n" +

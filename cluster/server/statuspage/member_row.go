@@ -1,6 +1,7 @@
 package statuspage
 
 import (
+	"fmt"
 	"strings"
 	"time"
 
@@ -23,6 +24,7 @@ type memberRow struct {
 	// as a sentence.
 	Trouble, Warning string
 	Replaced         bool   // its replacement is in progress, so it does not vote
+	CatchesUp        bool   // it needs a snapshot, so it can't help to commit
 	Log              string // the last log index on its disk, if known
 	Behind           string
 	HTTP, GRPC       string
@@ -65,14 +67,18 @@ func (r *Reading) memberRows(h *History) []memberRow {
 	return out
 }
 
-// describeTrouble notes in a row that the member is being replaced, or else that it is slow. p is
-// nil unless this node is the leader of that member.
+// describeTrouble notes in a row that the member is being replaced, receives a snapshot, or is
+// slow. p is nil unless this node is the leader of that member.
 func (r *Reading) describeTrouble(n *memberRow, p *cluster.PeerStatus) {
 	for _, s := range r.Status.Slow {
 		if s.ID == n.ID && n.Silent == 0 {
 			n.Trouble = "slow " + strings.Replace(statustext.Cause(s.Cause), "cpu", "CPU", 1)
 			n.Warning = statustext.SlowNode(s)
 		}
+	}
+	if p != nil && p.State == "snapshot" && n.Silent == 0 {
+		n.CatchesUp = true
+		n.Warning = fmt.Sprintf("node %d is not ready: it is receiving a snapshot, and its page shows the progress", n.ID)
 	}
 	for _, s := range r.Status.Replacements {
 		if s.Node != n.ID || !s.State.InProgress() {

@@ -19,6 +19,8 @@ type Reading struct {
 	Status           cluster.Status
 	// Unready is the reason why the node is not ready, or empty if it is ready.
 	Unready string
+	// Recovers is true while a node that knows no leader yet reads its snapshot or its log.
+	Recovers bool
 	// Waiting is why the node can't use its data directory and waits to be replaced, or empty.
 	Waiting   string
 	Keys      int
@@ -123,7 +125,7 @@ func (r *Reading) facts() []fact {
 		{"commit index", human.Thousands(s.Commit)},
 		{"pending writes, reads", human.Thousands(s.Pending) + ", " + human.Thousands(s.Reads)},
 		{"keys", human.Thousands(r.Keys)},
-		{"data", fmt.Sprintf("%s of %s", formatBytes(r.DataBytes), formatBytes(s.DataBytesMax))},
+		{"data", fmt.Sprintf("%s of %s", human.Size(r.DataBytes), human.Size(s.DataBytesMax))},
 		{"history", r.describeHistory()},
 		{"leases", human.Thousands(r.Leases)},
 		{"watches on this node", human.Thousands(r.Watches)},
@@ -156,19 +158,10 @@ func formatAge(d time.Duration) string {
 	return fmt.Sprintf("%d s", max(0, d)/time.Second)
 }
 
-// formatBytes formats a size with three significant digits.
-func formatBytes(n int64) string {
-	unit, names := float64(n), []string{"B", "KiB", "MiB", "GiB", "TiB"}
-	for unit >= 1000 && len(names) > 1 {
-		unit, names = unit/1024, names[1:]
-	}
-	return fmt.Sprintf("%.3g %s", unit, names[0])
-}
-
 // describeHistory returns the age and size of the store's MVCC history.
 func (r *Reading) describeHistory() string {
 	if r.HistoryComplete {
-		return "complete, " + formatBytes(r.HistoryBytes)
+		return "complete, " + human.Size(r.HistoryBytes)
 	}
-	return fmt.Sprintf("%d min, %s", r.HistoryAge/time.Minute, formatBytes(r.HistoryBytes))
+	return fmt.Sprintf("%d min, %s", r.HistoryAge/time.Minute, human.Size(r.HistoryBytes))
 }

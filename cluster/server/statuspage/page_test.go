@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/stretchr/testify/require"
 )
 
@@ -112,6 +113,13 @@ func TestWhatAPageSaysFirst(t *testing.T) {
 		"catching up": {func(r *Reading) {
 			r.Status.Role, r.Status.Peers, r.Unready = cluster.Role{Leader: 2}, nil, "catching up"
 		}, "open", "This node is not ready: catching up."},
+		"recovering": {func(r *Reading) {
+			r.Status.Role, r.Status.Peers = cluster.Role{}, nil
+			r.Unready, r.Recovers = "replaying the log, 1 MiB of 2 MiB", true
+		}, "open", "Node 1 is recovering its data This node is not ready: replaying the log, 1 MiB of 2 MiB."},
+		"a follower needs a snapshot": {func(r *Reading) {
+			r.Status.Peers = []cluster.PeerStatus{{ID: 2, State: "snapshot", RecentActive: true}}
+		}, "open", "Warning: node 2 is not ready: it is receiving a snapshot"},
 		"contradiction": {func(r *Reading) {
 			r.Waiting = "it is outdated: replace it"
 			r.Status.Contradictions = []cluster.Contradiction{{Kind: cluster.DivergedLogs, Peer: 2, Index: 7}}
@@ -122,9 +130,9 @@ func TestWhatAPageSaysFirst(t *testing.T) {
 			r.Status.Role, r.Status.Peers, r.Status.CannotForward = cluster.Role{Leader: 2}, nil, true
 		}, "open", "forward writes to the leader: check the MTU"},
 		"disk": {func(r *Reading) { r.Status.Peers, r.Status.DiskLow = nil, true }, "open",
-			"Warning: the disk is nearly full."},
+			"Warning: the disk is nearly full, so"},
 		"data": {func(r *Reading) { r.Status.Peers, r.DataBytes = nil, 15<<29 }, "open",
-			"Warning: the store has reached 94% of its data limit."},
+			"Warning: the store has reached 94% of its data limit, above"},
 		"alone": {func(r *Reading) {
 			r.Status.Peers = nil
 			r.Status.Membership.Members = r.Status.Membership.Members[:1]
@@ -208,7 +216,7 @@ func TestLengthsAndSizes(t *testing.T) {
 	for n, want := range map[int64]string{
 		0: "0 B", 999: "999 B", 1023: "0.999 KiB", 1536: "1.5 KiB", 1 << 30: "1 GiB", 5 << 40: "5 TiB",
 	} {
-		require.Equal(t, want, formatBytes(n))
+		require.Equal(t, want, human.Size(n))
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
 // settingGroup holds the settings whose keys have the same first segment, such as "raft".
@@ -54,5 +56,5 @@ func withRoundedSize(s Setting) string {
 		return s.Value
 	}
 	shift := map[string]int{"KiB": 10, "MiB": 20}[unit]
-	return digits + unit + " ≈ " + formatBytes(n<<shift) + s.Value[len(digits+unit):]
+	return digits + unit + " ≈ " + human.Size(n<<shift) + s.Value[len(digits+unit):]
 }

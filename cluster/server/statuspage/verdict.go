@@ -17,9 +17,6 @@ type verdict struct {
 	Warnings    []string
 }
 
-// dataWarningShare is the share of the data limit at which the page starts to warn.
-const dataWarningShare = .9
-
 func (r *Reading) summarize(nodes []memberRow) verdict {
 	s := &r.Status
 	if len(s.Contradictions) > 0 {
@@ -29,7 +26,7 @@ func (r *Reading) summarize(nodes []memberRow) verdict {
 	switch {
 	case r.Waiting != "":
 		v.Standing, v.Lead = page.Bad, "It neither votes nor serves, because "+r.Waiting+"."
-	case s.Role.Leader == 0:
+	case s.Role.Leader == 0 && !r.Recovers:
 		v.Standing, v.Lead = page.Bad, "Writes and linearizable reads wait or are refused until a majority of the "+
 			"voters are running and can reach each other."
 	case r.Unready != "":
@@ -64,6 +61,8 @@ func (r *Reading) title() string {
 	switch {
 	case r.Waiting != "":
 		return fmt.Sprintf("Node %d waits to be replaced", s.ID)
+	case r.Recovers:
+		return fmt.Sprintf("Node %d is recovering its data", s.ID)
 	case s.Role.Leader == 0:
 		return fmt.Sprintf("Node %d has no leader", s.ID)
 	case r.isLeader():
@@ -101,7 +100,7 @@ func (r *Reading) warnings(nodes []memberRow) (list []string) {
 		}
 		if n.Voter {
 			voters++
-			if n.Silent == 0 && !n.Replaced {
+			if n.Silent == 0 && !n.CatchesUp && !n.Replaced {
 				answering++
 			}
 		}
@@ -109,13 +108,8 @@ func (r *Reading) warnings(nodes []memberRow) (list []string) {
 	if answering < voters && answering == voters/2+1 {
 		list = append(list, "if one more voter fails, writes and linearizable reads stop until one is back.")
 	}
-	if r.Status.DiskLow {
-		list = append(list, "the disk is nearly full. While this node leads, puts are refused.")
-	}
-	if limit := float64(r.Status.DataBytesMax); limit > 0 && float64(r.DataBytes) >= dataWarningShare*limit {
-		list = append(list,
-			fmt.Sprintf("the store has reached %.0f%% of its data limit. Puts above the limit are refused.",
-				100*float64(r.DataBytes)/limit))
+	for _, warning := range statustext.Warnings(&r.Status, r.DataBytes) {
+		list = append(list, warning+".")
 	}
 	return append(list, r.ConfigWarnings...)
 }

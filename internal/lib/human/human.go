@@ -3,6 +3,7 @@
 package human
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 	"time"
@@ -52,4 +53,13 @@ func Span(d time.Duration) string {
 		}
 	}
 	return d.Round(100 * time.Nanosecond).String()
+}
+
+// Size formats a number of bytes with three significant digits.
+func Size(n int64) string {
+	unit, names := float64(n), []string{"B", "KiB", "MiB", "GiB", "TiB"}
+	for unit >= 1000 && len(names) > 1 {
+		unit, names = unit/1024, names[1:]
+	}
+	return fmt.Sprintf("%.3g %s", unit, names[0])
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/statustext"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
@@ -31,8 +32,11 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 		Term: st.Role.Term, Leader: st.Role.Leader, FirstIndex: st.FirstIndex, LastIndex: st.LastIndex,
 		CommitIndex: st.Commit, AppliedIndex: st.Applied, SnapshotIndex: st.Snapshot, Revision: stats.Revision,
 		Keys: uint64(stats.Keys), DataBytes: uint64(stats.DataBytes), DataBytesMax: uint64(st.DataBytesMax),
-		Sessions: uint64(stats.Sessions), Version: s.Version, Ready: s.UnreadyReason() == "", Epoch: st.Epoch,
-		Leases: uint64(m.LeaseCount()), Watchers: uint64(watchers), Warnings: s.Warnings, Engine: engine.Linked().Name}
+		Sessions: uint64(stats.Sessions), Version: s.Version, Epoch: st.Epoch,
+		Leases: uint64(m.LeaseCount()), Watchers: uint64(watchers), Engine: engine.Linked().Name}
+	r.UnreadyReason = s.ExplainUnready()
+	r.Ready = r.UnreadyReason == ""
+	r.Warnings = append(statustext.Warnings(&st, m.DataBytes()), s.Warnings...)
 	r.DataVersion, r.HistoryAdvice, r.HistoryComplete = m.Version(), s.HistoryAdvice(), service.IsHistoryComplete(m)
 	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis =
 		uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()

@@ -48,11 +48,12 @@ func (s *Server) readStatus(r *http.Request) statuspage.Reading {
 	watches, _ := s.Watches.Stats()
 	return statuspage.Reading{
 		Now: time.Now(), Began: s.began, Cluster: s.Cluster, Version: s.Version, Status: status,
-		Unready: s.UnreadyReason(), Keys: m.Stats().Keys, DataBytes: m.DataBytes(), Leases: m.LeaseCount(),
+		Unready: s.ExplainUnready(), Keys: m.Stats().Keys, DataBytes: m.DataBytes(), Leases: m.LeaseCount(),
 		Watches: watches, Pages: s.reachableAdminAddresses(r), Settings: s.Settings, HistoryBytes: m.HistoryBytes(),
 		HistoryAge: time.Duration(m.HistoryMillis()) * time.Millisecond, HistoryAdvice: s.HistoryAdvice(),
 		HistoryComplete: service.IsHistoryComplete(m), ConfigWarnings: s.Warnings, Waiting: s.WaitReason(),
 		EtcdAddresses: etcd, HTTPURL: s.httpURL(r), Still: r.URL.Query().Has("still"),
+		Recovers: status.Role.Leader == 0 && s.CatchUpProgress() != "",
 	}
 }
 

@@ -75,6 +75,9 @@ type Options struct {
 	// Waiting returns why the node cannot use its data directory and waits to be replaced, or "".
 	// Default nil: it never waits.
 	Waiting func() string
+	// Progress describes the transfer or recovery that keeps the node from being ready, or returns
+	// "". Default nil: the status shows no progress.
+	Progress func() string
 	// ConnectedPeers returns the nodes to which this node has a connection, for the status page of
 	// a node that does not lead. Default nil: that page does not show which nodes are down.
 	ConnectedPeers func() []uint64

@@ -123,33 +123,6 @@ func HeaderBytes(header map[string][]string) (n int64) {
 	return n
 }
 
-// UnreadyReason returns why this node is not ready, or "" if it is.
-func (s *Service) UnreadyReason() string {
-	if s.IsStopping() {
-		return "stopping"
-	}
-	st := s.Backend.Status()
-	switch {
-	case st.Ready:
-		s.readyOnce.Do(func() { close(s.WasReady) })
-		return ""
-	case st.Role.Leader == 0:
-		return cmp.Or(s.WaitReason(), "no leader known")
-	case st.CannotForward:
-		return "no link to forward writes to the leader"
-	default:
-		return "catching up"
-	}
-}
-
-// WaitReason returns the result of Options.Waiting, or "".
-func (s *Service) WaitReason() string {
-	if s.Waiting == nil {
-		return ""
-	}
-	return s.Waiting()
-}
-
 // MayHoldLongKeys reports whether the store may hold keys of up to kv.KeyBytesLimit. A node that is
 // not ready may not have applied the switch to that data version yet, so it returns true and leaves
 // the decision to the store.

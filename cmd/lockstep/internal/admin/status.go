@@ -67,6 +67,8 @@ type nodeStatus struct {
 	StallSeconds float64 `json:"stall_seconds,omitempty"`
 	// CannotForward is set if the node is not ready because it can't forward writes to the leader.
 	CannotForward bool `json:"cannot_forward,omitempty"`
+	// UnreadyReason is why the node is not ready, as text for people.
+	UnreadyReason string `json:"unready_reason,omitempty"`
 
 	// slow and members are this node's view of the others, from which clusterStatus takes its own.
 	slow    []*kvpb.SlowNode
@@ -226,6 +228,7 @@ func (n *nodeStatus) fillFrom(s *kvpb.StatusResponse) {
 	n.Version, n.Engine, n.Warnings = s.GetVersion(), engine.Named(s.GetEngine()).Name, s.GetWarnings()
 	n.Waiting, n.slow, n.Contradictions = s.GetWaiting(), s.GetSlowNodes(), s.GetContradictions()
 	n.StallSeconds, n.CannotForward = float64(s.GetStallNanos())/1e9, s.GetCannotForward()
+	n.UnreadyReason = s.GetUnreadyReason()
 	n.DataVersion, n.HistoryAdvice = s.GetDataVersion(), s.GetHistoryAdvice()
 	n.HistoryBytes, n.HistoryBytesMax = s.GetHistoryBytes(), s.GetHistoryBytesMax()
 	n.HistoryMinutes, n.HistoryComplete = s.GetHistoryMillis()/60_000, s.GetHistoryComplete()
@@ -321,7 +324,11 @@ func (s clusterStatus) writeWarnings(w io.Writer) {
 	s.writeTrouble(w)
 	nodes := map[string][]string{}
 	for _, n := range s.Nodes {
-		for _, warning := range n.Warnings {
+		warnings := n.Warnings
+		if n.UnreadyReason != "" && n.Waiting == "" && !n.CannotForward { // reported above
+			warnings = slices.Concat(warnings, []string{"not ready: " + n.UnreadyReason})
+		}
+		for _, warning := range warnings {
 			nodes[warning] = append(nodes[warning], fmt.Sprint("node ", n.Node))
 		}
 	}
@@ -352,8 +359,9 @@ LAG is the number of committed entries that a node has not applied yet. HISTORY 
 minutes of old revisions can be read: "all" if none has been compacted, and "?" if the node does
 not report it. ENGINE is the node's Raft library.
 
-Warnings below the table name a leader that commits nothing, and each node that can't forward
-writes, is slow, is being replaced, or waits to be replaced.
+Warnings below the table say why a node is not ready, and how far its snapshot has arrived. They
+also name a leader that commits nothing or is overloaded, a full disk or store, and each node that
+is slow or being replaced.
 
 The command exits with code 69 if no node responds, and with code 1 if no node knows a leader, the
 addresses in --endpoint belong to different clusters, or a node reports a contradiction: evidence
