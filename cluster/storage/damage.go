@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"path"
 	"slices"
-	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
@@ -22,15 +21,11 @@ func IsDamage(err error) bool {
 	return errors.As(err, &corruption) && !IsLostEntries(err) || errors.As(err, &snapshot)
 }
 
-// lostEntriesReason is part of the reason for which recovery refuses a log that ends before its
-// commit index.
-const lostEntriesReason = "but the node had acknowledged all entries up to"
-
 // IsLostEntries reports whether Recover has refused the log because the node had recorded a
 // *cluster.LostEntriesError in it. The files are intact, but older than what the node acknowledged.
 func IsLostEntries(err error) bool {
 	var corruption *CorruptionError
-	return errors.As(err, &corruption) && strings.Contains(corruption.Reason, lostEntriesReason)
+	return errors.As(err, &corruption) && corruption.lostEntries
 }
 
 // isNewerFormat reports whether a header, which has its version at offset 8 and ends with its

@@ -18,6 +18,8 @@ type CorruptionError struct {
 	Segment uint64 // sequence number; 0 if the file is not a segment
 	Offset  int64  // position of the damage in the file
 	Reason  string
+
+	lostEntries bool // see IsLostEntries
 }
 
 func (e *CorruptionError) Error() string {

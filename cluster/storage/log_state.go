@@ -20,6 +20,8 @@ type logState struct {
 	// runs holds the terms of the entries after base. Its elements are never modified, so copies of
 	// the state can share it.
 	runs []termRun
+	// lostEntries is set once setHardState has refused a commit index after the last entry.
+	lostEntries bool
 }
 
 // termRun gives the term of the entries from index first up to the next run.
@@ -126,7 +128,9 @@ func (s *logState) setHardState(h cluster.HardState) (reason string) {
 	case h.Commit < old.Commit:
 		return fmt.Sprintf("commit goes back from %d to %d", old.Commit, h.Commit)
 	case h.Commit > s.last.index:
-		return fmt.Sprintf("the log ends at entry %d, %s %d", s.last.index, lostEntriesReason, h.Commit)
+		s.lostEntries = true
+		return fmt.Sprintf("the log ends at entry %d, but the node had acknowledged all entries up to %d",
+			s.last.index, h.Commit)
 	}
 	s.hard = h
 	return ""

@@ -29,6 +29,12 @@ func TestALogThatLacksAcknowledgedEntriesIsRefused(t *testing.T) {
 	}
 }
 
+func TestTheReasonOfDamageDoesNotDecideItsKind(t *testing.T) {
+	err := &CorruptionError{Reason: "the log ends at entry 5, but the node had acknowledged all entries up to 8"}
+	require.True(t, IsDamage(err))
+	require.False(t, IsLostEntries(err))
+}
+
 // An append that takes several frames must record the loss, too.
 func TestALossIsRecordedByALargeAppend(t *testing.T) {
 	fsys, options := newDir(t), tinyOptions()

@@ -140,6 +140,9 @@ func (r *recovery) replay() error {
 	r.state = stateOf(r.chain[0].checkpoint)
 	for i := range r.chain {
 		if err := r.replaySegment(i); err != nil {
+			if corruption, ok := errors.AsType[*CorruptionError](err); ok {
+				corruption.lostEntries = r.state.lostEntries
+			}
 			return err
 		}
 	}
