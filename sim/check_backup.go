@@ -67,7 +67,8 @@ func (b *backup) load(w *World) (*kv.Machine, kv.Meta, error) {
 const restoreOperationsMax = 50
 
 // restoreDirectory makes a data directory from m on a disk of its own, and cuts the power during or
-// after that. The directory must then be no node's, or be complete.
+// after that. The directory must then be complete, or be refused to a node that would found a
+// cluster in it.
 func (w *World) restoreDirectory(m *kv.Machine, meta kv.Meta, random *plan.Stream) error {
 	before := m.Revision()
 	if m.SkipAhead(1); m.Revision() <= before {
@@ -97,6 +98,10 @@ func (w *World) restoreDirectory(m *kv.Machine, meta kv.Meta, random *plan.Strea
 	disk = disk.Crash(random.Below)
 	if _, absent := storage.Inspect(disk, dataDir); err != nil && errors.Is(absent, fs.ErrNotExist) {
 		w.probe(probeRestoreInterrupted)
+		err := storage.Create(disk, dataDir, storage.Identity{Cluster: id.Cluster, Node: id.Node})
+		if !errors.Is(err, fs.ErrExist) {
+			return fmt.Errorf("a node is not refused after an interrupted restore (%v)", err)
+		}
 		return nil
 	}
 	restored, err := w.recoverRestored(disk)

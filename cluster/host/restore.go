@@ -98,7 +98,8 @@ func checkKeys(m *kv.Machine) error {
 
 // Restore creates the data directory of a founding node from a backup. All founding nodes must be
 // restored from the same file, which they verify in their handshakes. The cluster then starts like
-// a new one.
+// a new one. To keep a node from starting while the backup is still read, call Restore within
+// storage.GuardRestore.
 //
 // The argument again gives each restored cluster its own range of revisions and terms. It is 0 the
 // first time. Later it is any revision of the cluster that was restored last or, if it is below
@@ -123,6 +124,9 @@ func restore(c Config, fsys vfs.FS, load func() (*kv.Machine, kv.Meta, error), a
 	unused := err == nil && lost && !found.Formed && !found.Join
 	switch {
 	case unused:
+	case err == nil && found.Restored != "" && !found.Formed:
+		return Content{}, fmt.Errorf("data directory %s: %w. If you meant to repeat an interrupted restore, "+
+			"start the node instead: that restore has finished", c.DataDir, ErrDirectoryUsed)
 	case err == nil:
 		return Content{}, fmt.Errorf("data directory %s: %w", c.DataDir, ErrDirectoryUsed)
 	case !errors.Is(err, fs.ErrNotExist):

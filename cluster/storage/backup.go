@@ -74,13 +74,13 @@ func (r *SnapshotReader) etcdSuffix() []byte {
 // chunks.
 //
 // As in Create, the identity file is written last, so an incomplete directory is never mistaken for
-// a node's. A crash during Restore can leave a snapshot without an identity file. Create and
-// Restore refuse such a directory: empty it first.
+// a node's. Restore runs under GuardRestore: after a crash or an error, Create refuses the
+// directory, and Restore can be called again.
 func Restore(fsys vfs.FS, dir string, id Identity, mark cluster.SnapshotMark, write func(*SnapshotWriter) error) error {
 	if id.Join {
 		return errors.New("storage: a node that joins gets its state from the cluster, and not from a backup")
 	}
-	return create(fsys, dir, id, func(fsys vfs.FS) error {
+	writeLog := func(fsys vfs.FS) error {
 		o, err := Options{}.validated()
 		if err != nil {
 			return err
@@ -97,6 +97,12 @@ func Restore(fsys vfs.FS, dir string, id Identity, mark cluster.SnapshotMark, wr
 			return err
 		}
 		return createGenesis(fsys, dir, id, restoredCheckpoint(mark))
+	}
+	return GuardRestore(fsys, dir, func(fsys vfs.FS) error {
+		if err := create(fsys, dir, id, true, writeLog); err != nil {
+			return err
+		}
+		return removeRestoreMarker(fsys, dir)
 	})
 }
 

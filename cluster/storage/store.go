@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -134,11 +135,13 @@ func Lock(fsys vfs.FS, dir string) (io.Closer, error) { return fsys.Lock(path.Jo
 // directory already has an identity file, or has a log or snapshots without one. After a crash
 // during Create it can be called again.
 func Create(fsys vfs.FS, dir string, id Identity) error {
-	return create(fsys, dir, id, func(fsys vfs.FS) error { return createGenesis(fsys, dir, id, genesis(id.Join)) })
+	writeLog := func(fsys vfs.FS) error { return createGenesis(fsys, dir, id, genesis(id.Join)) }
+	return create(fsys, dir, id, false, writeLog)
 }
 
-// create creates a data directory whose initial log and snapshot are written by writeLog.
-func create(fsys vfs.FS, dir string, id Identity, writeLog func(vfs.FS) error) (err error) {
+// create creates a data directory whose initial log and snapshot are written by writeLog. If
+// restoring is set, it first deletes the files of an interrupted Restore.
+func create(fsys vfs.FS, dir string, id Identity, restoring bool, writeLog func(vfs.FS) error) (err error) {
 	defer trackFiles(&fsys).assertFinished(&err)
 	if err := id.validate(); err != nil {
 		return err
@@ -152,10 +155,10 @@ func create(fsys vfs.FS, dir string, id Identity, writeLog func(vfs.FS) error) (
 	if err != nil {
 		return err
 	}
-	return errors.Join(createLocked(fsys, dir, id, writeLog), lock.Close())
+	return errors.Join(createLocked(fsys, dir, id, restoring, writeLog), lock.Close())
 }
 
-func createLocked(fsys vfs.FS, dir string, id Identity, writeLog func(vfs.FS) error) error {
+func createLocked(fsys vfs.FS, dir string, id Identity, restoring bool, writeLog func(vfs.FS) error) error {
 	_, err := readIdentity(fsys, dir)
 	if err == nil {
 		return &fs.PathError{Op: "storage: create", Path: path.Join(dir, identityName), Err: fs.ErrExist}
@@ -166,8 +169,14 @@ func createLocked(fsys vfs.FS, dir string, id Identity, writeLog func(vfs.FS) er
 	if err := checkMissingIdentity(fsys, dir, id); err != nil {
 		return err
 	}
-	if err := removeIncompleteCreate(fsys, dir); err != nil {
+	leftovers, err := listIncompleteCreate(fsys, dir, id.Join, restoring)
+	if err != nil {
 		return err
+	}
+	for _, name := range leftovers {
+		if err := fsys.Remove(name); err != nil {
+			return &FailedError{Op: "remove", File: name, Err: err}
+		}
 	}
 	if err := writeLog(fsys); err != nil {
 		return err
@@ -176,37 +185,46 @@ func createLocked(fsys vfs.FS, dir string, id Identity, writeLog func(vfs.FS) er
 	return writeIdentity(fsys, dir, id)
 }
 
-// removeIncompleteCreate removes the files that an interrupted Create left. It fails if the log or
+// listIncompleteCreate returns the files that an interrupted Create has left in a directory without
+// an identity, and for a restore also those of an interrupted Restore. It fails if the log or
 // snapshot directory holds any other file, except for one that SetAside has left there.
-func removeIncompleteCreate(fsys vfs.FS, dir string) error {
+func listIncompleteCreate(fsys vfs.FS, dir string, joining, restoring bool) (files []string, err error) {
 	replaced, err := IsMarkedLost(fsys, dir)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	unexpectedFile := func(d, name string) error {
-		return fmt.Errorf("storage: %s holds %s but no %s: %w", dir, path.Join(d, name), identityName, fs.ErrExist)
-	}
+	founding := !restoring && !joining && !replaced
+	repeated := false // this restore follows one that has marked the directory
 	for _, d := range []string{logDir, snapshotDir} {
-		names, err := fsys.List(path.Join(dir, d))
+		names, err := listNames(fsys, path.Join(dir, d))
 		if err != nil {
-			return err
+			return nil, err
+		}
+		if at := slices.Index(names, restoreMarker); at >= 0 && restoring && d == logDir {
+			names, repeated = slices.Delete(names, at, at+1), true
 		}
 		for _, name := range names {
-			if replaced && !isOwnFile(d, name) {
+			empty, err := isGenesis(fsys, dir, d, name)
+			isRestoredFile := name == segmentName(1) || (d == snapshotDir && isOwnFile(d, name))
+			switch {
+			case err != nil:
+				return nil, err
+			case replaced && !isOwnFile(d, name):
 				continue
-			}
-			if empty, err := isGenesis(fsys, dir, d, name); err != nil {
-				return err
-			} else if !empty && !isOwnTempFile(d, name) {
-				return unexpectedFile(d, name)
-			}
-			full := path.Join(dir, d, name)
-			if err := fsys.Remove(full); err != nil {
-				return &FailedError{Op: "remove", File: full, Err: err}
+			case founding && d == snapshotDir && isOwnTempFile(d, name):
+				// Only a restore writes a snapshot first. Earlier releases set no marker.
+				return nil, &UnfinishedRestoreError{Dir: dir}
+			case empty, isOwnTempFile(d, name), repeated && isRestoredFile:
+				files = append(files, path.Join(dir, d, name))
+			default:
+				const advice = "If a restore was interrupted, move the files out of log/ and snapshots/, " +
+					"and repeat it. Otherwise put IDENTITY back, or use another directory"
+				return nil, fmt.Errorf("storage: %s holds %s but no %s: %w. %s",
+					dir, path.Join(d, name), identityName, fs.ErrExist, advice)
 			}
 		}
 	}
-	return nil
+	return files, nil
 }
 
 // Open locks a data directory, reads its identity, and checks its format version. It changes only

@@ -14,7 +14,7 @@ import (
 // PrepareDirectory creates the data directory dir with the identity want if there is none, and
 // otherwise verifies that the node may use it. It returns a *LostDirectoryError if the node would
 // found a cluster although storage.MarkLost has marked the directory, and a cluster.Contradiction
-// if the node has stopped because of an earlier cluster.
+// if the node has stopped because of an earlier cluster. It refuses an unfinished restore.
 func PrepareDirectory(fsys vfs.FS, dir string, want storage.Identity) (created bool, err error) {
 	found, err := storage.Inspect(fsys, dir)
 	absent := errors.Is(err, fs.ErrNotExist)
@@ -26,6 +26,9 @@ func PrepareDirectory(fsys vfs.FS, dir string, want storage.Identity) (created b
 	}
 	if err := CheckDirectory(dir, found, want); err != nil {
 		return false, err
+	}
+	if err := storage.CheckRestoreFinished(fsys, dir); err != nil {
+		return false, fmt.Errorf("data directory %s: %w", dir, err)
 	}
 	if !absent && !found.Formed && !found.Join {
 		if err := storage.CheckUnformed(fsys, dir); err != nil {

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -52,34 +53,38 @@ func (o osFS) stat(name string, flags int) (st unix.Stat_t, err error) {
 func (o osFS) MkdirAll(dir string) error { return o.mkdirAll(dir, o.SyncDir) }
 
 // mkdirAll creates dir and its parents. It also syncs the names of directories that already exist,
-// because the process that created them may have crashed before syncing.
+// because the process that created them may have crashed before syncing. The syncs come last, so
+// that a process that is killed during a slow one leaves the entire path.
 func (o osFS) mkdirAll(dir string, syncDir func(string) error) error {
-	parent := filepath.Dir(dir)
+	var dirs []string
 	// OpenDir has made the directory of the handles.
-	if parent == dir || o.handles != nil && dir == o.handles.root.Name() {
-		return nil
+	for ; dir != filepath.Dir(dir) && (o.handles == nil || dir != o.handles.root.Name()); dir = filepath.Dir(dir) {
+		dirs = slices.Insert(dirs, 0, dir)
 	}
-	if err := o.mkdirAll(parent, syncDir); err != nil {
-		return err
+	created := make([]bool, len(dirs))
+	for i, dir := range dirs {
+		err := o.at("mkdir", dir, func(dir int, rest string) error { return unix.Mkdirat(dir, rest, dirMode) })
+		created[i] = err == nil
+		if created[i] {
+			continue
+		}
+		// Mkdir of an existing directory does not always fail with EEXIST, for example on a
+		// read-only file system.
+		st, statErr := o.stat(dir, 0)
+		if statErr != nil {
+			return err
+		}
+		if st.Mode&unix.S_IFMT != unix.S_IFDIR {
+			return &fs.PathError{Op: "mkdir", Path: dir, Err: syscall.ENOTDIR}
+		}
 	}
-	err := o.at("mkdir", dir, func(dir int, rest string) error { return unix.Mkdirat(dir, rest, dirMode) })
-	if err == nil {
-		return syncDir(parent)
+	for i, dir := range dirs {
+		// Ignore other errors for a directory that existed: if this process can't open or sync the
+		// parent, an earlier run did not create it there.
+		if err := syncDir(filepath.Dir(dir)); err != nil && (created[i] || errors.Is(err, syscall.EIO)) {
+			return err
+		}
 	}
-	// Mkdir of an existing directory does not always fail with EEXIST, for example on a read-only
-	// file system.
-	st, statErr := o.stat(dir, 0)
-	if statErr != nil {
-		return err
-	}
-	if st.Mode&unix.S_IFMT != unix.S_IFDIR {
-		return &fs.PathError{Op: "mkdir", Path: dir, Err: syscall.ENOTDIR}
-	}
-	if err := syncDir(parent); errors.Is(err, syscall.EIO) {
-		return err
-	}
-	// Ignore other errors: if this process can't open or sync the parent, an earlier run did not
-	// create dir in it.
 	return nil
 }
 

@@ -49,8 +49,8 @@ faults:
   - {at: 0s, for: 16s, do: cancel, ppm: 125000}
   - {at: 0s, for: 16s, do: break-forward, ppm: 62500}
   - {at: 79.984ms, for: 417.429ms, do: crash, node: "2"}
-  - {at: 79.985ms, for: 3s, do: disk-error, node: "2", op: read, nth: 22}
-  - {at: 79.985ms, for: 3s, do: disk-error, node: "2", op: read, nth: 10}
+  - {at: 79.985ms, for: 3s, do: disk-error, node: "2", op: read, nth: 24}
+  - {at: 79.985ms, for: 3s, do: disk-error, node: "2", op: read, nth: 11}
   - {at: 441.39ms, for: 121.878ms, do: crash, node: "4"}
   - {at: 602.481ms, for: 2.155535s, do: rot, node: leader, part: end}
   - {at: 3.008945s, for: 4.083588s, do: disk-slow, node: "1", latency: 431.813ms}

@@ -33,5 +33,5 @@ faults:
   - {at: 0s, for: 105ms, do: crash-at, node: "1", op: syncdir, nth: 5}
   - {at: 3ms, for: 750us, do: crash-at, node: "1", op: sync, nth: 3}
   - {at: 103ms, do: wipe, node: "1", beyond: true}
-  - {at: 1.641506s, for: 750us, do: disk-error, node: "1", op: read, nth: 8}
+  - {at: 1.641506s, for: 750us, do: disk-error, node: "1", op: read, nth: 9}
 operations: []

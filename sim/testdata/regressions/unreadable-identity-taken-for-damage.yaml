@@ -34,7 +34,7 @@ faults:
   - {at: 1.204603s, for: 750us, do: crash, node: "4"}
   - {at: 1.204603s, for: 750us, do: disk-error, node: "4", op: read, nth: 1}
   - {at: 2.599891s, for: 70.313us, do: disk-error, node: "4", op: read, nth: 1}
-  - {at: 2.69s, for: 2.25s, do: disk-error, node: "2", op: read, nth: 17}
+  - {at: 2.69s, for: 2.25s, do: disk-error, node: "2", op: read, nth: 19}
   - {at: 2.978891s, do: crash, node: "2"}
   - {at: 4.356891s, for: 562.5us, do: partition, groups: [[2, 3, 4], [1]]}
   - {at: 4.879891s, do: swap-disks, node: "3", part: log}

@@ -48,11 +48,11 @@ faults:
   - {at: 0s, for: 12s, do: cancel, ppm: 125000}
   - {at: 617.921ms, for: 3.775377s, do: crash, node: leader}
   - {at: 782.51ms, for: 306.057ms, do: crash, node: "2"}
-  - {at: 782.511ms, for: 3s, do: disk-error, node: "2", op: read, nth: 14}
+  - {at: 782.511ms, for: 3s, do: disk-error, node: "2", op: read, nth: 15}
   - {at: 1.212895s, for: 2.042505s, do: isolate, node: "2"}
   - {at: 1.911287s, for: 102.43ms, do: crash, node: "3"}
   - {at: 1.911288s, for: 3s, do: disk-error, node: "3", op: read, nth: 3}
-  - {at: 1.911288s, for: 3s, do: disk-error, node: "3", op: read, nth: 8}
+  - {at: 1.911288s, for: 3s, do: disk-error, node: "3", op: read, nth: 9}
   - {at: 2.52739s, for: 38.603ms, do: crash, node: "2"}
   - {at: 2.60449s, for: 5.318438s, do: disk-slow, node: leader, rate: 50000}
   - {at: 2.905515s, for: 1.232244s, do: rewind, node: "4"}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/etcddb"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
@@ -23,7 +24,21 @@ type restoration struct {
 }
 
 // run restores or checks a backup or a file of etcd. The report is nil for a backup.
-func (r restoration) run(fsys pipeFS, name string) (content host.Content, _ *etcddb.ImportReport, err error) {
+func (r restoration) run(fsys pipeFS, name string) (content host.Content, report *etcddb.ImportReport, err error) {
+	if r.check {
+		return r.process(fsys, name)
+	}
+	// Mark the directory before the input is opened, which may already wait for a pipe.
+	err = storage.GuardRestore(fsys.FS, r.config.DataDir, func(locked vfs.FS) (err error) {
+		fsys.FS = locked
+		content, report, err = r.process(fsys, name)
+		return err
+	})
+	return content, report, err
+}
+
+// process opens the input, and passes it to the function of package host for its kind.
+func (r restoration) process(fsys pipeFS, name string) (content host.Content, _ *etcddb.ImportReport, err error) {
 	if name != fsys.Name {
 		name = etcddb.Locate(name)
 	}
@@ -42,7 +57,7 @@ func (r restoration) run(fsys pipeFS, name string) (content host.Content, _ *etc
 		}
 		return content, nil, err
 	}
-	// After an interrupted restore the operator empties the directory, which must not be etcd's.
+	// To restore again the operator moves or deletes the directory, which must not be etcd's.
 	if _, err := os.Stat(r.config.DataDir + "/member/snap"); err == nil {
 		return content, nil, exit.New(exit.Usage, "set data-dir to a new directory", "%s is a data directory of etcd",
 			r.config.DataDir)

@@ -185,7 +185,7 @@ func ClassifyError(err error) error {
 	case errors.As(err, &directory), errors.As(err, &damage), errors.As(err, &lost), errors.As(err, &format),
 		errors.As(err, &identity), errors.As(err, &snapshot), errors.As(err, &state), errors.As(err, &refusal),
 		errors.As(err, &version), errors.As(err, &settings), errors.As(err, &absent), errors.As(err, &members),
-		errors.As(err, new(cluster.Contradiction)):
+		errors.As(err, new(cluster.Contradiction)), errors.As(err, new(*storage.UnfinishedRestoreError)):
 		return exit.Wrap(exit.BadData, "", err)
 	case errors.Is(err, syscall.EADDRINUSE):
 		return exit.Wrap(exit.Unavailable, "stop what uses the address, or choose another", err)
