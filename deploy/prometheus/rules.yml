@@ -10,7 +10,8 @@ groups:
       #
       # Otherwise, read the end of the node's log, remove the cause, and start the node. Exit code
       # 64 means a wrong setting. Exit code 65 means a lost, damaged or wrong data directory: see
-      # [Replace a node](docs/replace-a-node.md).
+      # [Replace a node](docs/replace-a-node.md), unless the log reports [an interrupted
+      # restore](docs/backup.md#an-interrupted-restore).
       - alert: LockstepNodeDown
         expr: up{job=~"lockstep.*"} == 0
         for: 1m
