@@ -1,5 +1,5 @@
-# The image holds one static binary and an empty data directory. It has no shell and no packages,
-# and does not run as root.
+# The image holds one static binary and two empty directories for volumes: /data, and /app/data for
+# the Compose file of shrtyk/kv-store. It has no shell and no packages, and does not run as root.
 #
 #   make image                     builds the binary with the Go of this machine; pulls nothing
 #   docker build -t lockstep .     builds it within Docker, from the golang image
@@ -9,18 +9,20 @@
 
 FROM scratch AS runtime
 USER 65532:65532
-ENV LOCKSTEP_DATA_DIR=/data/node \
-    LOCKSTEP_HTTP_ADDRESS=0.0.0.0:8081 \
-    LOCKSTEP_GRPC_ADDRESS=0.0.0.0:9081 \
-    LOCKSTEP_PEER_ADDRESS=0.0.0.0:16801 \
-    LOCKSTEP_ADMIN_ADDRESS=0.0.0.0:16901
+# Each of these is the default of the variable without IMAGE_, and ranks below the values of -cfg_path.
+ENV LOCKSTEP_IMAGE_DATA_DIR=/data/node \
+    LOCKSTEP_IMAGE_HTTP_ADDRESS=0.0.0.0:8081 \
+    LOCKSTEP_IMAGE_GRPC_ADDRESS=0.0.0.0:9081 \
+    LOCKSTEP_IMAGE_PEER_ADDRESS=0.0.0.0:16801 \
+    LOCKSTEP_IMAGE_ADMIN_ADDRESS=0.0.0.0:16901
 EXPOSE 8081 9081 16801 16901
 HEALTHCHECK --interval=5s --timeout=4s --start-period=30s --retries=3 CMD ["/lockstep", "healthcheck"]
 ENTRYPOINT ["/lockstep"]
 CMD ["serve"]
 
 FROM runtime AS prebuilt
-COPY --chown=65532:65532 bin/image/ /
+# A pattern may match nothing if another one matches. So this stage also passes without bin/image.
+COPY --chown=65532:65532 LICENS[E] bin/imag[e] /
 VOLUME /data
 
 FROM golang:1.26 AS build

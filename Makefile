@@ -88,7 +88,7 @@ image: binary ## build the container image `lockstep`, without pulling a base im
 	docker build --target prebuilt --tag $(IMAGE) .
 
 binary: ## build only the contents of that image, into bin/image
-	@mkdir -p bin/image/data
+	@mkdir -p bin/image/data bin/image/app/data
 	CGO_ENABLED=0 GOOS=linux $(GO) build -trimpath -buildvcs=false -ldflags '-s -w $(LDFLAGS)' -o bin/image/lockstep ./cmd/lockstep
 
 # VERSION=v1.2.3 IMAGE=registry.example.org/lockstep PLATFORMS=linux/amd64

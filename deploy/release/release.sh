@@ -58,7 +58,7 @@ fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-mkdir -p "$work"/{out,tools,lockstep/{completions,man},image/bin/image/data}
+mkdir -p "$work"/{out,tools,lockstep/{completions,man},image/bin/image/{data,app/data}}
 
 # pack ARCHIVE DIRECTORY NAME... writes an archive that does not depend on the machine.
 pack() {

@@ -50,6 +50,9 @@ func newPrintCommand() *cobra.Command {
 			if len(e.Ignored) > 0 {
 				fmt.Fprintln(c.ErrOrStderr(), "warning: these settings of kv-store are ignored:", e.Ignored)
 			}
+			for _, sentence := range e.Overridden {
+				fmt.Fprintln(c.ErrOrStderr(), "warning: a setting of kv-store is overridden:", sentence)
+			}
 			if err = e.Validate(); err == nil && openFiles {
 				err = host.CheckSecurityFiles(&e.Config)
 			}

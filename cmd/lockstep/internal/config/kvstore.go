@@ -20,42 +20,70 @@ const KVStoreFlag = "cfg_path"
 // kvStoreLoader converts kv-store's values to Lockstep's settings, and keeps the first error.
 type kvStoreLoader struct {
 	values map[string]kvStoreValue
+	image  map[string]string // the container image's defaults, by key
 	layer  layer
-	err    error
+	// overridden has a sentence for each value of kv-store that does not take effect as written.
+	overridden []string
+	err        error
 }
 
 // loadKVStore merges kv-store's file and variables with Lockstep's own layers, which override them.
-// `own` is the result of those layers alone.
-func loadKVStore(path string, environ []string, layers []layer, own Effective) (Effective, error) {
+// `own` is the result of those layers alone. The image's defaults fill kv-store's gaps.
+func loadKVStore(path string, environ []string, layers []layer, own Effective, image map[string]string,
+) (Effective, error) {
 	values, ignored, err := readKVStore(path, environ)
 	if err != nil {
 		return Effective{}, err
 	}
-	k := kvStoreLoader{values: values, layer: newLayer()}
+	k := kvStoreLoader{values: values, image: image, layer: newLayer()}
+	for _, key := range slices.Sorted(maps.Keys(kvStoreRanges)) {
+		k.fitNumber(key)
+	}
 	for _, key := range slices.Sorted(maps.Keys(values)) {
 		if setting := kvStoreKeys[key].setting; setting != "" {
-			k.set(key, setting, values[key].text)
+			k.set(key, setting, cmp.Or(values[key].text, image[setting]))
 		}
 	}
 	k.set("http.read_timeout", "server.body-timeout", values["http.read_timeout"].text)
 	k.set("env", "log.format", "json")
-	if values["env"].text == "dev" {
+	if env := values["env"].text; env == "dev" {
 		k.set("env", "log.level", "debug")
+	} else if env != "production" {
+		k.override("env", "is production")
 	}
 	for _, api := range []string{"http", "grpc"} {
 		name, port := values["http.host"], values[api+".port"]
+		// kv-store ignores http.host, and nothing outside a container reaches its localhost.
+		if all, _, err := net.SplitHostPort(image[api+"-address"]); err == nil && name.text == "localhost" {
+			name.text = all
+			k.override("http.host", "is "+all+" in a container")
+		}
 		port.origin.Place += " and " + name.origin.Place
+		port.origin.Layer = max(port.origin.Layer, name.origin.Layer)
 		values[api+".port"] = port
 		k.set(api+".port", api+"-address", net.JoinHostPort(strings.Trim(name.text, "[]"), port.text))
 	}
 	k.setTicks(own)
-	k.setMembers(own.Config.Node)
+	k.setMembers(own.Config)
 	if k.err != nil {
 		return Effective{}, k.err
 	}
+	for setting, origin := range k.layer.origins {
+		if by, ok := own.Origins[setting]; ok && origin.Layer != Default {
+			k.overridden = append(k.overridden, fmt.Sprintf("%s is from %s, not %s", setting, by.Place, origin.Place))
+		}
+	}
+	slices.Sort(k.overridden)
 	e, err := merge(append([]layer{k.layer}, layers...))
-	e.FromKVStore, e.Ignored = true, ignored
+	e.FromKVStore, e.Ignored, e.Overridden = true, ignored, slices.Compact(k.overridden)
 	return e, err
+}
+
+// override records what Lockstep uses instead of the value that the user gave to kv-store's key.
+func (k *kvStoreLoader) override(key, instead string) {
+	if origin := k.values[key].origin; origin.Layer != Default {
+		k.overridden = append(k.overridden, origin.Place+" "+instead)
+	}
 }
 
 // set gives a setting a value that derives from kv-store's key.
@@ -68,26 +96,39 @@ func (k *kvStoreLoader) fail(key, format string, args ...any) {
 	k.err = cmp.Or[error](k.err, &Error{Place: k.values[key].origin.Place, Reason: fmt.Sprintf(format, args...)})
 }
 
-// setTicks rounds the timeouts up to ticks. A timeout below the default tick becomes the tick.
+// setTicks rounds the timeouts up to ticks, within the range of each. A timeout below the default
+// tick becomes the tick.
 func (k *kvStoreLoader) setTicks(own Effective) {
 	tick := max(1, own.Config.Raft.Tick) // Validate refuses 0 later
+	timeouts := map[string]host.Duration{}
 	for _, name := range []string{"raft.heartbeat", "raft.election"} {
 		key := name + "_timeout"
 		var timeout host.Duration
-		if err := timeout.UnmarshalText([]byte(k.values[key].text)); err != nil || timeout <= 0 {
-			k.fail(key, "%q is not a positive duration: write it like 100ms", k.values[key].text)
+		if err := timeout.UnmarshalText([]byte(k.values[key].text)); err != nil {
+			k.fail(key, "%q is not a duration: write it like 100ms", k.values[key].text)
 			return
 		}
 		if timeout < tick && own.Origins["raft.tick"].Layer == Default {
 			tick = timeout
 			k.set(key, "raft.tick", tick.String())
 		}
-		k.set(key, name+"-ticks", fmt.Sprint(int64((timeout-1)/tick+1)))
+		timeouts[name] = timeout
 	}
+	setTicks := func(name string, lowest, highest host.Duration) host.Duration {
+		ticks := min(max((timeouts[name]-1)/tick+1, lowest), highest)
+		k.set(name+"_timeout", name+"-ticks", fmt.Sprint(int64(ticks)))
+		if ticks*tick != timeouts[name] {
+			k.override(name+"_timeout", "is "+(ticks*tick).String())
+		}
+		return ticks
+	}
+	election := setTicks("raft.election", 3, 1000)
+	setTicks("raft.heartbeat", 1, election-1)
 }
 
-// setMembers sets the peers, and this node's id and directory. self is the value of --node, or 0.
-func (k *kvStoreLoader) setMembers(self uint64) {
+// setMembers sets the peers, and this node's id and directory, unless `own` has the id.
+func (k *kvStoreLoader) setMembers(own host.Config) {
+	self := own.Node
 	entries := strings.Fields(strings.ReplaceAll(k.values["raft.peers"].text, ",", " "))
 	public := strings.Split(k.values["raft.public_http_addrs"].text, ",")
 	var peers []string
@@ -99,8 +140,10 @@ func (k *kvStoreLoader) setMembers(self uint64) {
 		p := host.Peer{Node: id, Peer: address}
 		if i < len(public) && public[i] != "" {
 			e, err := endpoint.ParseListen(strings.TrimSpace(public[i]), "80")
-			if err != nil {
-				k.fail("raft.public_http_addrs", "%q: %v", public[i], err)
+			// Lockstep keeps only host and port, and redirects to https only if it has TLS itself.
+			keepsTLS := own.TLS.Certificate != "" && strings.Contains(public[i], e.Address)
+			if err != nil || (e.Security == endpoint.TLS && !keepsTLS) {
+				k.override("raft.public_http_addrs", fmt.Sprintf("has %q instead of %q", e.Address, public[i]))
 			}
 			p.HTTP = e.Address
 		}
@@ -108,7 +151,7 @@ func (k *kvStoreLoader) setMembers(self uint64) {
 		if name == k.values["raft.node_id"].text {
 			self = cmp.Or(self, id)
 		}
-		if id == self && k.values["raft.grpc_addr"].text == "" {
+		if id == self && k.values["raft.grpc_addr"].text == "" && k.image["peer-address"] == "" {
 			k.set("raft.peers", "peer-address", address)
 		}
 	}
@@ -119,7 +162,16 @@ func (k *kvStoreLoader) setMembers(self uint64) {
 	k.set("raft.peers", "peers", peers...)
 	k.set("raft.node_id", "node", fmt.Sprint(self))
 	// Nodes may have the same raft.data_dir, because kv-store ignores that key.
-	k.set("raft.data_dir", "data-dir", filepath.Join(k.values["raft.data_dir"].text, fmt.Sprint("node-", self)))
+	name := fmt.Sprint("node-", self)
+	dir := filepath.Join(k.values["raft.data_dir"].text, name)
+	if k.image["data-dir"] != "" {
+		volume := filepath.Dir(k.image["data-dir"])
+		dir = dirInVolume(dir, filepath.Join(volume, name), writableMounts())
+		if filepath.Dir(dir) == volume {
+			k.override("raft.data_dir", "is "+volume+", the image's volume")
+		}
+	}
+	k.set("raft.data_dir", "data-dir", dir)
 }
 
 // kvStoreIDs returns the N of each peer's name node-N. If any name has another form, or N is 0, it

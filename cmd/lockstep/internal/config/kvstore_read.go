@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"go.yaml.in/yaml/v3"
@@ -71,8 +70,8 @@ func readKVStore(path string, environ []string) (values map[string]kvStoreValue,
 				return nil, nil, &Error{file.position(n), key, "a list or section is not expected here"}
 			}
 			text := strings.Join(texts, ",")
-			d, err := time.ParseDuration(text) // also parses "0"
-			isZero := err == nil && d == 0 && !strings.HasSuffix(key, ".port")
+			number, isNumber := parseKVStoreNumber(key, text)
+			isZero := isNumber && number == 0 && !strings.HasSuffix(key, ".port") && key != "raft.node_id"
 			if text != "" && !isZero {
 				v = kvStoreValue{text, Origin{File, file.position(n) + " (" + key + ")"}}
 			}
@@ -81,12 +80,14 @@ func readKVStore(path string, environ []string) (values map[string]kvStoreValue,
 		clears := isSet && k.fallback == ""
 		if text != "" || clears {
 			v = kvStoreValue{text, Origin{Environment, k.variable + " (" + key + ")"}}
+		} else if isSet {
+			ignored = append(ignored, k.variable)
 		}
 		values[key] = v
 		delete(nodes, key)
 		delete(variables, k.variable)
 	}
-	ignored = slices.Sorted(maps.Keys(nodes))
+	ignored = append(ignored, slices.Sorted(maps.Keys(nodes))...)
 	for _, name := range slices.Sorted(maps.Keys(variables)) {
 		if strings.HasPrefix(name, "RAFT_") || strings.HasPrefix(name, "SHARDS_") {
 			ignored = append(ignored, name)

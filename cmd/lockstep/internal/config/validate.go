@@ -28,7 +28,9 @@ func (e Effective) Validate() error {
 		(key == "node" || key == "data-dir") {
 		return &Error{Reason: fmt.Sprintf("--%s is missing: %s", s.Flag, wrong.Text)}
 	}
-	if e.FromKVStore && strings.Contains(wrong.Text, "set insecure") {
+	// parseAddress has checked the form of each address. So a refused address is either empty, or
+	// needs TLS or the setting insecure.
+	if e.FromKVStore && defaultPorts[wrong.Field] != "" && wrong.Value != "" {
 		err = fmt.Errorf("%w; to listen as kv-store does, set LOCKSTEP_INSECURE=true and HTTP_HOST=0.0.0.0", err)
 	}
 	return &Error{Place: e.Origins[key].Place, Reason: err.Error() + e.tlsOriginHint(wrong)}

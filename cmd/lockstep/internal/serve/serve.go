@@ -42,9 +42,10 @@ type options struct {
 	Config host.Config
 	// Settings is the configuration as the node's status page shows it.
 	Settings []statuspage.Setting
-	// FromKVStore and Ignored are as in config.Effective.
+	// FromKVStore, Ignored and Overridden are as in config.Effective.
 	FromKVStore bool
 	Ignored     []string
+	Overridden  []string
 	// ParentFD is the descriptor of a pipe that reaches EOF when the parent process exits, or
 	// noParent.
 	ParentFD int
@@ -62,6 +63,9 @@ func runNode(ctx context.Context, o options) error {
 	}
 	if len(o.Ignored) > 0 {
 		log.Warn("these settings of kv-store are ignored", "keys", o.Ignored)
+	}
+	for _, sentence := range o.Overridden {
+		log.Warn("a setting of kv-store is overridden", "setting", sentence)
 	}
 	if o.FromKVStore && strings.HasPrefix(o.Config.HTTPAddress, "localhost:") {
 		log.Warn("unlike kv-store, this node serves only clients on localhost; " +
