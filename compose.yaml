@@ -6,9 +6,10 @@
 #   Grafana       http://127.0.0.1:3000/
 #   Prometheus    http://127.0.0.1:9090/
 #
-#   make image && docker compose up -d      builds the image with this machine's Go
-#   docker compose up -d --build            builds it within Docker
+#   make image && docker compose up -d --wait      builds the image with this machine's Go
+#   docker compose up -d --build --wait            builds it within Docker
 #
+# With --wait, the command returns when all nodes are ready to serve.
 # The file .env turns on the profile "monitoring", which has Prometheus and Grafana.
 # deploy/compose/etcd.yaml adds etcd's API. See docs/containers.md.
 #
@@ -18,7 +19,8 @@
 
 x-node: &node
   image: lockstep
-  build: .
+  pull_policy: never # a registry's image of this name is not ours
+  depends_on: [image]
   restart: unless-stopped
   read_only: true
   cap_drop: [ALL]
@@ -37,6 +39,14 @@ x-environment: &environment
     3=lockstep-3:16801,http=127.0.0.1:8083,grpc=127.0.0.1:9083,admin=127.0.0.1:16903
 
 services:
+  # Builds the nodes' image, and runs no container. With `build` in each node, Compose would export
+  # one tag three times at once, which can fail.
+  image:
+    image: lockstep
+    pull_policy: never
+    build: .
+    scale: 0
+
   lockstep-1:
     <<: *node
     environment: {<<: *environment, LOCKSTEP_NODE: "1"}

@@ -29,6 +29,18 @@ need_grpcurl() {
 	GOBIN=$prefix/bin go install github.com/fullstorydev/grpcurl/cmd/grpcurl@v1.9.4
 }
 
+# Debian's docker-compose is version 1, which few users have, so conda-forge's package is preferred.
+need_compose() {
+	local prefix=$PWD/bin/compose
+	PATH=$prefix/bin:$PATH
+	if docker compose version >/dev/null 2>&1 || [ -x "$prefix/bin/docker-compose" ]; then return; fi
+	echo "ci: installing docker-compose"
+	if command -v micromamba >/dev/null && micromamba create -q -y -p "$prefix" -c conda-forge docker-compose; then
+		return
+	fi
+	need docker-compose
+}
+
 # need_docker starts an engine until the end of the stage, unless one responds.
 need_docker() {
 	if docker version >/dev/null 2>&1; then return; fi

@@ -1,6 +1,6 @@
 # Adds etcd's API to the nodes of compose.yaml, on 127.0.0.1:2379..2381:
 #
-#   docker compose -f compose.yaml -f deploy/compose/etcd.yaml up -d
+#   docker compose -f compose.yaml -f deploy/compose/etcd.yaml up -d --wait
 #
 # A member's client URL has the port on which it listens and the host of its gRPC address, which is
 # 127.0.0.1. So each node listens on the port under which it is published.

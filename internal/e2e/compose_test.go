@@ -22,6 +22,7 @@ const (
 	// composeImages has the services run an image of the test's own, and not take the place of the
 	// user's.
 	composeImages = `services:
+  image: {image: ` + composeImage + `}
   lockstep-1: {image: ` + composeImage + `}
   lockstep-2: {image: ` + composeImage + `}
   lockstep-3: {image: ` + composeImage + `}
@@ -29,7 +30,7 @@ const (
 	// composeSettings leave out the monitoring, whose images have to be pulled. The name of the
 	// project is here, as a reader of the documents has it.
 	composeSettings = `COMPOSE_PROFILES=
-COMPOSE_FILE=compose.yaml:images.yaml
+COMPOSE_FILE=compose.yaml:images.yaml:build.yaml
 COMPOSE_PROJECT_NAME=lockstep-e2e
 `
 )
@@ -69,6 +70,8 @@ func newComposition(t *testing.T) *composition {
 	c := &composition{t, command, t.TempDir()}
 	writeFile(t, c.dir, "compose.yaml", document(t, "compose.yaml"))
 	writeFile(t, c.dir, "images.yaml", composeImages)
+	// The Dockerfile's default target needs the golang image, which would have to be pulled.
+	writeFile(t, c.dir, "build.yaml", fmt.Sprintf("services: {image: {build: {context: %q, target: prebuilt}}}", root(t)))
 	writeFile(t, c.dir, ".env", composeSettings)
 	c.run("make -C " + root(t) + " image IMAGE=" + composeImage)
 	t.Cleanup(func() { c.run("docker rmi --force " + composeImage) })
@@ -86,6 +89,9 @@ func root(t *testing.T) string {
 // run has a shell do what a document says, with the compose that is here.
 func (c *composition) run(line string) string {
 	c.Helper()
+	if strings.Contains(line, " --wait") && !c.canWait() {
+		line = strings.Replace(line, " --wait", "", 1)
+	}
 	var out bytes.Buffer
 	sh := exec.Command("sh", "-c", strings.Replace(line, "docker compose", c.command, 1))
 	sh.Dir = c.dir
@@ -96,9 +102,15 @@ func (c *composition) run(line string) string {
 	return strings.TrimSpace(out.String())
 }
 
-// healthy waits for the containers' own health checks and names the containers.
-func (c *composition) healthy() (containers []string) {
-	for _, service := range []string{"lockstep-1", "lockstep-2", "lockstep-3"} {
+// canWait reports whether `up` has the flag --wait, which Compose 1 lacks.
+func (c *composition) canWait() bool {
+	return !strings.HasPrefix(c.run("docker compose version --short"), "1.")
+}
+
+// healthy waits for the own health checks of the services NAME-1 to NAME-3, and returns their
+// containers.
+func (c *composition) healthy(name string) (containers []string) {
+	for _, service := range []string{name + "-1", name + "-2", name + "-3"} {
 		lines := strings.Fields(c.run("docker compose ps --quiet " + service))
 		id := lines[len(lines)-1]
 		eventually(c.T, "its own health check passes", func() bool {
@@ -114,8 +126,15 @@ func (c *composition) healthy() (containers []string) {
 func TestCompose(t *testing.T) {
 	needs(t, "docker", "make")
 	c := newComposition(t)
-	c.run("docker compose up --detach --no-build")
-	containers := c.healthy()
+	c.run("docker compose up -d --build --wait")
+	if c.canWait() {
+		for _, port := range []string{"8081", "8082", "8083"} {
+			require.True(t, isOK("http://127.0.0.1:"+port+"/readyz"), "`up` has returned before the cluster serves")
+		}
+	} else {
+		t.Log("this Compose has no --wait; install a current one to test that `up` waits")
+	}
+	containers := c.healthy("lockstep")
 	t.Run("pages", followLinksBetweenPages)
 	t.Run("profiles", func(t *testing.T) { (&composition{t, c.command, root(t)}).checkProfiles() })
 	t.Run("chaos", func(t *testing.T) {
@@ -126,7 +145,14 @@ func TestCompose(t *testing.T) {
 		require.Contains(t, stdout, "linearizable")
 	})
 	t.Run("lost volume", func(t *testing.T) { (&composition{t, c.command, c.dir}).loseVolume() })
-	t.Run("restore", func(t *testing.T) { (&composition{t, c.command, c.dir}).restore() })
+	t.Run("restore", func(t *testing.T) {
+		t.Parallel()
+		(&composition{t, c.command, c.dir}).restore()
+	})
+	t.Run("kv-store", func(t *testing.T) {
+		t.Parallel()
+		(&composition{t, c.command, t.TempDir()}).runKVStoreSettings()
+	})
 }
 
 // followLinksBetweenPages goes from each node's status page to its key browser and its API's
@@ -156,7 +182,7 @@ func followLinksBetweenPages(t *testing.T) {
 	}
 }
 
-// checkProfiles verifies that the README's `docker compose up -d` includes Prometheus and Grafana,
+// checkProfiles verifies that the README's `docker compose up` includes Prometheus and Grafana,
 // through the committed .env. Their containers get the nodes' image and are never started, so that
 // nothing is pulled.
 func (c *composition) checkProfiles() {
@@ -183,7 +209,7 @@ func (c *composition) loseVolume() {
 	c.run("docker compose rm --stop --force lockstep-3")
 	c.run("docker volume rm lockstep-e2e_lockstep-3")
 	c.run("docker compose up --detach --no-build")
-	c.healthy()
+	c.healthy("lockstep")
 	require.Equal(c, "value", mustRun(c.T, binary, "kv", "get", "kept", "--stale", "--endpoint", "127.0.0.1:9083"))
 }
 
@@ -216,6 +242,6 @@ func (c *composition) restore() {
 		}
 		c.run(line)
 	}
-	c.healthy()
+	c.healthy("lockstep")
 	require.Equal(c, "before", client("kv", "get", "saved"))
 }
