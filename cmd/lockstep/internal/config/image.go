@@ -2,6 +2,7 @@ package config
 
 import (
 	"cmp"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/spf13/pflag"
+	"golang.org/x/sys/unix"
 )
 
 // imagePrefix marks the defaults of the container image: LOCKSTEP_IMAGE_DATA_DIR is the default of
@@ -105,9 +107,10 @@ func writableMounts() (points []string) {
 }
 
 // dirInVolume returns the data directory of a container whose kv-store settings name dir. That is
-// dir if it is in a volume, and otherwise `fallback`, because a container's own files are deleted
-// with it. A relative dir is first tried in /app, the working directory of kv-store's image.
-// Existing data comes first, so that a change of the mounts does not make the node start empty.
+// dir if it is in a writable volume, and otherwise `fallback`, because a container's own files are
+// deleted with it. A relative dir is first tried in /app, the working directory of kv-store's
+// image. Existing data comes first, so that a change of the mounts does not make the node start
+// empty.
 func dirInVolume(dir, fallback string, mounts []string) string {
 	absolute, _ := filepath.Abs(dir)
 	candidates := []string{absolute, fallback}
@@ -118,9 +121,23 @@ func dirInVolume(dir, fallback string, mounts []string) string {
 		return candidates[i]
 	}
 	for _, path := range candidates {
-		if slices.ContainsFunc(mounts, func(m string) bool { return strings.HasPrefix(path+"/", m+"/") }) {
+		if slices.ContainsFunc(mounts, func(m string) bool { return canCreateIn(m, path) }) {
 			return path
 		}
 	}
 	return fallback
+}
+
+// canCreateIn reports whether dir is in the volume at mount, and this user may create it there. A
+// volume that kv-store has used may belong to root.
+func canCreateIn(mount, dir string) bool {
+	if !strings.HasPrefix(dir+"/", mount+"/") {
+		return false
+	}
+	for ; len(dir) >= len(mount); dir = filepath.Dir(dir) {
+		if err := unix.Access(dir, unix.W_OK|unix.X_OK); !errors.Is(err, unix.ENOENT) {
+			return err == nil
+		}
+	}
+	return true
 }

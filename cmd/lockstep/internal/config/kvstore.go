@@ -168,7 +168,8 @@ func (k *kvStoreLoader) setMembers(own host.Config) {
 		volume := filepath.Dir(k.image["data-dir"])
 		dir = dirInVolume(dir, filepath.Join(volume, name), writableMounts())
 		if filepath.Dir(dir) == volume {
-			k.override("raft.data_dir", "is "+volume+", the image's volume")
+			k.override("raft.data_dir", "is "+volume+", the image's volume; for another, mount a volume "+
+				"that the user 65532 can write")
 		}
 	}
 	k.set("raft.data_dir", "data-dir", dir)

@@ -185,6 +185,8 @@ func TestDirInVolume(t *testing.T) {
 	require.Equal(t, here+"/data/n", dirInVolume("data/n", fallback, []string{"/", here}))
 	require.Equal(t, "/volume/n", dirInVolume("/volume/n", fallback, []string{"/volume"}))
 	require.Equal(t, fallback, dirInVolume("/volume2/n", fallback, []string{"/", "/volume", "/app"}))
+	require.NoError(t, os.WriteFile("file", nil, 0o600)) // not even root can create a directory in it
+	require.Equal(t, fallback, dirInVolume("file/n", fallback, []string{here}))
 	require.NoError(t, os.MkdirAll(fallback+"/log", 0o700))
 	require.Equal(t, fallback, dirInVolume("data/n", fallback, []string{"/app/data"}), "it has data")
 }
