@@ -134,6 +134,9 @@ func (c *Client) WatchBatches(ctx context.Context, prefix []byte, options ...Wat
 			}
 			batch := w.newChanges(r)
 			w.hold = c.afterFunc(c.config.watchHold, w.cancel)
+			if len(batch.Changes) == 0 && w.position.IsWithinRevision() {
+				continue // a new stream's first response lacks More, and would end the revision
+			}
 			if !yield(batch, nil) {
 				w.hold.Stop()
 				return

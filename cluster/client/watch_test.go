@@ -176,3 +176,25 @@ func TestAWatchReportsItsRetries(t *testing.T) {
 		return r.Operation == "watch" && r.Reason == policy.ReasonUnreachable && r.Node != ""
 	}, patience, time.Millisecond)
 }
+
+// A caller that applies the changes at each batch without More never applies half a transaction.
+func TestARevisionStaysOpenWhenItsStreamBreaks(t *testing.T) {
+	f, c := newWatchCluster(t, 1)
+	ctx := within(t, patience)
+	f.watches.set(func(w *fakeWatches) { w.breaks = 3 })
+	batches := c.WatchBatches(ctx, nil)
+	const transactions, puts = 10, 3
+	for range transactions {
+		_, err := c.Txn().Then(OpPut([]byte("a"), nil), OpPut([]byte("b"), nil), OpPut([]byte("c"), nil)).Commit(ctx)
+		require.NoError(t, err)
+	}
+	seen := 0
+	for batch, err := range batches {
+		require.NoError(t, err)
+		seen += len(batch.Changes)
+		require.Equal(t, seen%puts != 0, batch.More, "after %d changes", seen)
+		if seen == transactions*puts {
+			break
+		}
+	}
+}

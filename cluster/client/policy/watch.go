@@ -25,6 +25,9 @@ func NewWatch(from uint64) Watch { return Watch{next: from} }
 // Next returns the first revision that was not delivered completely, or 0 if that is not known yet.
 func (w *Watch) Next() uint64 { return w.next }
 
+// IsWithinRevision reports whether some, but not all changes of the revision Next were delivered.
+func (w *Watch) IsWithinRevision() bool { return w.delivered > 0 }
+
 // Begin returns the revision to request from a new stream. 0 means the store's next revision.
 func (w *Watch) Begin() uint64 {
 	w.seen = 0

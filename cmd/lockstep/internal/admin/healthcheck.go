@@ -117,7 +117,6 @@ not ready, and with code 69 if the node does not respond.`,
 		Example: `  lockstep healthcheck --config lockstep.yaml
   lockstep healthcheck --live --http-address 127.0.0.1:8082`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			config.InheritKVStoreFlags(c.Flags())
 			e, err := config.FromCommand(c)
 			if err != nil {
 				return err

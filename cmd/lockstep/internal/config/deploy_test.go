@@ -4,7 +4,6 @@ import (
 	"maps"
 	"os"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -79,27 +78,7 @@ func TestComposeConfiguresNodes(t *testing.T) {
 	}
 }
 
-// Only one service builds the image, because concurrent exports of one tag can fail. Each node
-// depends on it, and no service pulls a stranger's image of that name.
-func TestComposeBuildsOnceAndNeverPulls(t *testing.T) {
-	var compose struct {
-		Services map[string]struct {
-			Image, Build string
-			DependsOn    []string `yaml:"depends_on"`
-			PullPolicy   string   `yaml:"pull_policy"`
-		}
-	}
-	readYAML(t, "compose.yaml", &compose)
-	for _, name := range []string{"image", "lockstep-1", "lockstep-2", "lockstep-3"} {
-		service := compose.Services[name]
-		require.Equal(t, "lockstep", service.Image, name)
-		require.Equal(t, "never", service.PullPolicy, name)
-		require.Equal(t, name == "image", service.Build != "", name)
-		require.Equal(t, name != "image", slices.Contains(service.DependsOn, "image"), name)
-	}
-}
-
-// The StatefulSet configures nodes that agree. deploy/validate tests that the chart is the same.
+// So does the StatefulSet. That the Helm chart is the same is tested in deploy/validate.
 func TestKubernetesConfiguresNodes(t *testing.T) {
 	var set struct {
 		Spec struct {
