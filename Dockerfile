@@ -9,12 +9,11 @@
 
 FROM scratch AS runtime
 USER 65532:65532
-# Each of these is the default of the variable without IMAGE_, and ranks below the values of -cfg_path.
-ENV LOCKSTEP_IMAGE_DATA_DIR=/data/node \
-    LOCKSTEP_IMAGE_HTTP_ADDRESS=0.0.0.0:8081 \
-    LOCKSTEP_IMAGE_GRPC_ADDRESS=0.0.0.0:9081 \
-    LOCKSTEP_IMAGE_PEER_ADDRESS=0.0.0.0:16801 \
-    LOCKSTEP_IMAGE_ADMIN_ADDRESS=0.0.0.0:16901
+ENV LOCKSTEP_DATA_DIR=/data/node \
+    LOCKSTEP_HTTP_ADDRESS=0.0.0.0:8081 \
+    LOCKSTEP_GRPC_ADDRESS=0.0.0.0:9081 \
+    LOCKSTEP_PEER_ADDRESS=0.0.0.0:16801 \
+    LOCKSTEP_ADMIN_ADDRESS=0.0.0.0:16901
 EXPOSE 8081 9081 16801 16901
 HEALTHCHECK --interval=5s --timeout=4s --start-period=30s --retries=3 CMD ["/lockstep", "healthcheck"]
 ENTRYPOINT ["/lockstep"]

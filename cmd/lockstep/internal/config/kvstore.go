@@ -20,7 +20,6 @@ const KVStoreFlag = "cfg_path"
 // kvStoreLoader converts kv-store's values to Lockstep's settings, and keeps the first error.
 type kvStoreLoader struct {
 	values map[string]kvStoreValue
-	image  map[string]string // the container image's defaults, by key
 	layer  layer
 	// overridden has a sentence for each value of kv-store that does not take effect as written.
 	overridden []string
@@ -28,20 +27,19 @@ type kvStoreLoader struct {
 }
 
 // loadKVStore merges kv-store's file and variables with Lockstep's own layers, which override them.
-// `own` is the result of those layers alone. The image's defaults fill kv-store's gaps.
-func loadKVStore(path string, environ []string, layers []layer, own Effective, image map[string]string,
-) (Effective, error) {
+// `own` is the result of those layers alone.
+func loadKVStore(path string, environ []string, layers []layer, own Effective) (Effective, error) {
 	values, ignored, err := readKVStore(path, environ)
 	if err != nil {
 		return Effective{}, err
 	}
-	k := kvStoreLoader{values: values, image: image, layer: newLayer()}
+	k := kvStoreLoader{values: values, layer: newLayer()}
 	for _, key := range slices.Sorted(maps.Keys(kvStoreRanges)) {
 		k.fitNumber(key)
 	}
 	for _, key := range slices.Sorted(maps.Keys(values)) {
 		if setting := kvStoreKeys[key].setting; setting != "" {
-			k.set(key, setting, cmp.Or(values[key].text, image[setting]))
+			k.set(key, setting, values[key].text)
 		}
 	}
 	k.set("http.read_timeout", "server.body-timeout", values["http.read_timeout"].text)
@@ -53,11 +51,6 @@ func loadKVStore(path string, environ []string, layers []layer, own Effective, i
 	}
 	for _, api := range []string{"http", "grpc"} {
 		name, port := values["http.host"], values[api+".port"]
-		// kv-store ignores http.host, and nothing outside a container reaches its localhost.
-		if all, _, err := net.SplitHostPort(image[api+"-address"]); err == nil && name.text == "localhost" {
-			name.text = all
-			k.override("http.host", "is "+all+" in a container")
-		}
 		port.origin.Place += " and " + name.origin.Place
 		port.origin.Layer = max(port.origin.Layer, name.origin.Layer)
 		values[api+".port"] = port
@@ -151,7 +144,7 @@ func (k *kvStoreLoader) setMembers(own host.Config) {
 		if name == k.values["raft.node_id"].text {
 			self = cmp.Or(self, id)
 		}
-		if id == self && k.values["raft.grpc_addr"].text == "" && k.image["peer-address"] == "" {
+		if id == self && k.values["raft.grpc_addr"].text == "" {
 			k.set("raft.peers", "peer-address", address)
 		}
 	}
@@ -162,17 +155,7 @@ func (k *kvStoreLoader) setMembers(own host.Config) {
 	k.set("raft.peers", "peers", peers...)
 	k.set("raft.node_id", "node", fmt.Sprint(self))
 	// Nodes may have the same raft.data_dir, because kv-store ignores that key.
-	name := fmt.Sprint("node-", self)
-	dir := filepath.Join(k.values["raft.data_dir"].text, name)
-	if k.image["data-dir"] != "" {
-		volume := filepath.Dir(k.image["data-dir"])
-		dir = dirInVolume(dir, filepath.Join(volume, name), writableMounts())
-		if filepath.Dir(dir) == volume {
-			k.override("raft.data_dir", "is "+volume+", the image's volume; for another, mount a volume "+
-				"that the user 65532 can write")
-		}
-	}
-	k.set("raft.data_dir", "data-dir", dir)
+	k.set("raft.data_dir", "data-dir", filepath.Join(k.values["raft.data_dir"].text, fmt.Sprint("node-", self)))
 }
 
 // kvStoreIDs returns the N of each peer's name node-N. If any name has another form, or N is 0, it

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -128,84 +127,4 @@ func TestOwnSettingThatOverridesKVStoreIsReported(t *testing.T) {
 	e := loadKVStoreText(t, "", "SHARDS_COUNT=8", "LOCKSTEP_KV_SHARDS=16", "LOCKSTEP_KV_KEY_BYTES_MAX=9")
 	require.Equal(t, []string{"kv.shards is from LOCKSTEP_KV_SHARDS, not SHARDS_COUNT (shards.shards_count)"},
 		e.Overridden)
-}
-
-func TestImageDefaultsRankBelowKVStore(t *testing.T) {
-	t.Parallel()
-	dir := filepath.Join(t.TempDir(), "node")
-	var image []string
-	for name, value := range imageEnvironment(t) {
-		image = append(image, name+"="+strings.Replace(value, "/data/node", dir, 1))
-	}
-	load := func(environ ...string) Effective { return loadKVStoreText(t, "", slices.Concat(image, environ)...) }
-	addresses := func(e Effective) []string {
-		return []string{e.Config.HTTPAddress, e.Config.GRPCAddress, e.Config.PeerAddress, e.Config.AdminAddress}
-	}
-	e := load("RAFT_GRPC_ADDR=:7101")
-	require.Equal(t, []string{"0.0.0.0:16700", "0.0.0.0:3000", ":7101", "0.0.0.0:16901"}, addresses(e))
-	require.NotEqual(t, dir, e.Config.DataDir)
-	require.Equal(t, "127.0.0.1:16700", load("HTTP_HOST=127.0.0.1").Config.HTTPAddress)
-	require.Equal(t, "0.0.0.0:8081", load("LOCKSTEP_HTTP_ADDRESS=0.0.0.0:8081").Config.HTTPAddress)
-	require.Equal(t, "data/raft/node-1", load("LOCKSTEP_DATA_DIR=").Config.DataDir)
-
-	// A node that has started in an earlier image keeps its data and addresses.
-	require.NoError(t, os.MkdirAll(filepath.Join(dir, "log"), 0o700))
-	e = load("HTTP_PORT=7")
-	require.Equal(t, dir, e.Config.DataDir)
-	require.Equal(t, []string{"0.0.0.0:8081", "0.0.0.0:9081", "0.0.0.0:16801", "0.0.0.0:16901"}, addresses(e))
-	require.Contains(t, fmt.Sprint(e.Overridden), "HTTP_PORT")
-
-	// A node whose user has chosen that directory keeps its addresses at the second start.
-	file := filepath.Join(t.TempDir(), "lockstep.yaml")
-	require.NoError(t, os.WriteFile(file, []byte("data-dir: "+dir), 0o600))
-	for _, choice := range []string{"LOCKSTEP_DATA_DIR=" + dir, "LOCKSTEP_CONFIG=" + file} {
-		e = load(choice)
-		require.Equal(t, dir, e.Config.DataDir)
-		require.Equal(t, "0.0.0.0:16700", e.Config.HTTPAddress)
-	}
-}
-
-// Without --cfg_path, the image's defaults override a file, unless an empty variable removes them.
-func TestImageDefaultsCountAsVariables(t *testing.T) {
-	t.Parallel()
-	file := filepath.Join(t.TempDir(), "lockstep.yaml")
-	require.NoError(t, os.WriteFile(file, []byte("node: 1\ninsecure: true\ndata-dir: /file"), 0o600))
-	env := map[string]string{FileVariable: file}
-	require.Equal(t, "/data/node", loadNodeConfig(t, env).Config.DataDir)
-	env["LOCKSTEP_DATA_DIR"] = ""
-	require.Equal(t, "/file", loadNodeConfig(t, env).Config.DataDir)
-}
-
-func TestDirInVolume(t *testing.T) {
-	t.Chdir(t.TempDir())
-	here, err := os.Getwd()
-	require.NoError(t, err)
-	fallback := filepath.Join(t.TempDir(), "n")
-	require.Equal(t, "/app/data/n", dirInVolume("data/n", fallback, []string{"/", here, "/app/data"}))
-	require.Equal(t, here+"/data/n", dirInVolume("data/n", fallback, []string{"/", here}))
-	require.Equal(t, "/volume/n", dirInVolume("/volume/n", fallback, []string{"/volume"}))
-	require.Equal(t, fallback, dirInVolume("/volume2/n", fallback, []string{"/", "/volume", "/app"}))
-	require.NoError(t, os.WriteFile("file", nil, 0o600)) // not even root can create a directory in it
-	require.Equal(t, fallback, dirInVolume("file/n", fallback, []string{here}))
-	require.NoError(t, os.MkdirAll(fallback+"/log", 0o700))
-	require.Equal(t, fallback, dirInVolume("data/n", fallback, []string{"/app/data"}), "it has data")
-}
-
-func TestHealthCheckInheritsOnlyFromKVStoreLine(t *testing.T) {
-	t.Parallel()
-	for line, want := range map[string]string{
-		"/lockstep -cfg_path=a.yml --insecure":                  "cfg_path=a.yml insecure=true node=7",
-		"/sbin/docker-init -- /lockstep serve -cfg_path a.yml":  "cfg_path=a.yml node=7",
-		"/lockstep --json --cfg_path a.yml --node 2 -c own.yml": "cfg_path=a.yml config=own.yml node=7",
-		"/lockstep serve --insecure":                            "node=7",
-		"/sbin/init splash":                                     "node=7",
-	} {
-		flags := pflag.NewFlagSet("healthcheck", pflag.ContinueOnError)
-		AddFlags(flags)
-		require.NoError(t, flags.Set("node", "7"))
-		inheritFlags(flags, append(strings.Fields(line), ""))
-		var got []string
-		flags.Visit(func(f *pflag.Flag) { got = append(got, f.Name+"="+f.Value.String()) })
-		require.Equal(t, want, strings.Join(got, " "), line)
-	}
 }

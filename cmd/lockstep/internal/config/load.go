@@ -9,8 +9,7 @@
 // Each setting has three spellings: raft.tick in the file, --raft-tick as a flag, and
 // LOCKSTEP_RAFT_TICK in the environment. flags.go, environment.go and file.go read the layers, with
 // the one parser in setting.go. usage.go has the help text of each setting. kvstore.go adds a
-// layer below these for the settings of shrtyk/kv-store. image.go has the container image's
-// defaults, which count as variables, but rank below kv-store's values.
+// layer below these for the settings of shrtyk/kv-store.
 package config
 
 import (
@@ -109,29 +108,16 @@ func Load(flags *pflag.FlagSet, environ []string) (Effective, error) {
 	if err != nil {
 		return Effective{}, err
 	}
-	image, environ := splitImageDefaults(environ)
 	layers, err := loadLayers(flags, environ, file)
 	if err != nil {
 		return Effective{}, err
 	}
-	fromKVStore := flags != nil && flags.Changed(KVStoreFlag)
-	keepsImage := fromKVStore && hasDataOfEarlierImage(image, layers[0])
-	if !fromKVStore || keepsImage {
-		if err := layers[1].addImageDefaults(image); err != nil {
-			return Effective{}, err
-		}
-		image = nil
-	}
 	e, err := merge(layers)
-	if err == nil && fromKVStore {
-		e, err = loadKVStore(flags.Lookup(KVStoreFlag).Value.String(), environ, layers, e, image)
+	if err == nil && flags != nil && flags.Changed(KVStoreFlag) {
+		e, err = loadKVStore(flags.Lookup(KVStoreFlag).Value.String(), environ, layers, e)
 	}
 	if err != nil {
 		return e, err
-	}
-	if keepsImage {
-		e.Overridden = append(e.Overridden, fmt.Sprintf("%[1]s has data, so the image's addresses still apply; "+
-			"for kv-store's addresses, set LOCKSTEP_DATA_DIR=%[1]s", e.Config.DataDir))
 	}
 	j, err := parseJoined(lookupVariable(environ, JoinedVariable))
 	if err != nil {
@@ -141,16 +127,15 @@ func Load(flags *pflag.FlagSet, environ []string) (Effective, error) {
 	return e, nil
 }
 
-// loadLayers returns the layers of the file, the environment and the flags, in that order.
 func loadLayers(flags *pflag.FlagSet, environ []string, file string) ([]layer, error) {
 	settings := Settings()
-	layers := []layer{newLayer()}
+	var layers []layer
 	if file != "" {
 		l, err := loadFile(settings, file)
 		if err != nil {
 			return nil, err
 		}
-		layers[0] = l
+		layers = append(layers, l)
 	}
 	l, err := loadEnvironment(settings, environ)
 	if err != nil {
