@@ -31,7 +31,7 @@ func (e *UnfinishedRestoreError) Unwrap() error { return fs.ErrExist }
 // GuardRestore calls restore while the data directory dir is locked and durably marked, so that no
 // node starts on it if the process dies. restore reads its input, and then passes the file system
 // that it gets to Restore, which removes the mark. If restore fails before it has created a file,
-// GuardRestore undoes its own changes.
+// GuardRestore undoes its own changes, unless the error is an *UnfinishedRestoreError.
 //
 // A directory that holds a node's data is neither locked nor marked, and Restore refuses it.
 func GuardRestore(fsys vfs.FS, dir string, restore func(vfs.FS) error) (err error) {
@@ -55,7 +55,7 @@ func GuardRestore(fsys vfs.FS, dir string, restore func(vfs.FS) error) (err erro
 	if err = makeDir(fsys, marker); err == nil {
 		err = restore(locked)
 	}
-	if err != nil && !locked.written {
+	if err != nil && !locked.written && !errors.As(err, new(*UnfinishedRestoreError)) {
 		slices.Sort(added)
 		for _, name := range slices.Backward(added) {
 			_ = removeDurably(fsys, name) // a directory stays if something else was put into it

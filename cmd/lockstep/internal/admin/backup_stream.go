@@ -113,11 +113,17 @@ func (s pipeFS) Open(name string) (vfs.File, error) {
 	return f, nil
 }
 
+// isPipe reports whether name is standard input, or another file that can be read only once.
+func (s pipeFS) isPipe(name string) bool {
+	found, err := os.Stat(name)
+	return name == s.Name || (err == nil && !found.Mode().IsRegular() && !found.IsDir())
+}
+
 func (s pipeFS) open(name string) (vfs.File, error) {
 	if name == s.Name {
 		return newPipeFile(s.In, io.NopCloser(nil)), nil
 	}
-	if found, err := os.Stat(name); err != nil || found.Mode().IsRegular() || found.IsDir() {
+	if !s.isPipe(name) {
 		return s.FS.Open(name)
 	}
 	f, err := os.Open(name)

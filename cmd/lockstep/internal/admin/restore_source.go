@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -29,12 +30,23 @@ func (r restoration) run(fsys pipeFS, name string) (content host.Content, report
 		return r.process(fsys, name)
 	}
 	// Mark the directory before the input is opened, which may already wait for a pipe.
-	err = storage.GuardRestore(fsys.FS, r.config.DataDir, func(locked vfs.FS) (err error) {
+	var failure error
+	err = storage.GuardRestore(fsys.FS, r.config.DataDir, func(locked vfs.FS) error {
 		fsys.FS = locked
-		content, report, err = r.process(fsys, name)
-		return err
+		content, report, failure = r.process(fsys, name)
+		if failure == nil || !fsys.isPipe(name) {
+			return failure
+		}
+		// A pipe whose writer was interrupted looks like a damaged backup, so the mark stays.
+		unfinished, marked := errors.AsType[*storage.UnfinishedRestoreError](
+			storage.CheckRestoreFinished(locked, r.config.DataDir))
+		if !marked {
+			return failure
+		}
+		failure = fmt.Errorf("%w. No node starts on %s until a restore succeeds", failure, r.config.DataDir)
+		return unfinished
 	})
-	return content, report, err
+	return content, report, cmp.Or(failure, err)
 }
 
 // process opens the input, and passes it to the function of package host for its kind.
