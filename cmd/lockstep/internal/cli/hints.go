@@ -42,8 +42,10 @@ func AdaptHints(c *cobra.Command, message string) string {
 				args += flags
 			}
 			full := "`" + ProgramName() + args + "`"
-			// `lockstep up` names a process, and what the user has typed is no advice.
-			isAdvice := args != " up" && !strings.Contains(typed, match[0])
+			// A bare name such as `lockstep backup` only mentions a command, and what the user has
+			// typed is no advice.
+			isComplete := connects || len(strings.Fields(args)) > 1
+			isAdvice := isComplete && !strings.Contains(typed, match[0])
 			if isAdvice && !strings.Contains(lines[i], full) {
 				lines[i] += " (full command: " + full + ")"
 			}

@@ -18,14 +18,15 @@ func TestHintsKeepTheProgramAndTheCluster(t *testing.T) {
 	}))
 	full := func(args string) string { return " (full command: `" + ProgramName() + " " + args + "`)" }
 	for message, added := range map[string]string{
-		"run `lockstep member add 4`":   full("member add 4 --endpoint a:1,b:1 --tls-ca 'my ca'"),
-		"`lockstep status --help`":      full("status --help"),
-		"`lockstep a`, `lockstep a`":    full("a"),
-		"`lockstep a` or `lockstep b`":  full("a") + full("b"),
-		"another `lockstep up` runs":    "",
-		"after `lockstep status`.jsonl": "",
-		"this lockstep knows 2":         "",
-		"no such file: `lockstep a":     "",
+		"run `lockstep member add 4`":      full("member add 4 --endpoint a:1,b:1 --tls-ca 'my ca'"),
+		"`lockstep status --help`":         full("status --help"),
+		"`lockstep a 1`, `lockstep a 1`":   full("a 1"),
+		"`lockstep a 1` or `lockstep b 2`": full("a 1") + full("b 2"),
+		"what `lockstep backup` wrote":     "",
+		"another `lockstep up` runs":       "",
+		"after `lockstep status`.jsonl":    "",
+		"this lockstep knows 2":            "",
+		"no such file: `lockstep a":        "",
 	} {
 		require.Equal(t, message+added, AdaptHints(c, message))
 		require.Equal(t, message+added+"\nnext\n", AdaptHints(c, message+"\nnext\n"))

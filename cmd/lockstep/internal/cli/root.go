@@ -27,6 +27,11 @@ func ApplyRules(root *cobra.Command) {
 		}
 		return Usage(c, simplifyFlagError(c, err))
 	})
+	showHelp := root.HelpFunc()
+	root.SetHelpFunc(func(c *cobra.Command, args []string) {
+		input.Apply(c.Flags()) // for --help, which pflag would show as --help[=true|false]
+		showHelp(c, args)
+	})
 	makeBuiltinsStrict(root)
 	applyFlagRules(root)
 }
