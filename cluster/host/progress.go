@@ -34,7 +34,10 @@ func (p *progress) update(bytes, total int64) {
 
 // catchUpProgress holds the task that keeps the node from being ready, for its status. Of two such
 // tasks, it holds the one that has advanced last.
-type catchUpProgress struct{ task atomic.Pointer[progress] }
+type catchUpProgress struct {
+	task       atomic.Pointer[progress]
+	recovering atomic.Bool // the node is starting, also between the tasks
+}
 
 // show updates p, and makes it the current task.
 func (c *catchUpProgress) show(p *progress, bytes, total int64) {
@@ -47,6 +50,9 @@ func (c *catchUpProgress) hide(p *progress) { c.task.CompareAndSwap(p, nil) }
 // String describes the current task, or returns "" if there is none.
 func (c *catchUpProgress) String() string {
 	p := c.task.Load()
+	if p == nil && c.recovering.Load() {
+		return "reading its log"
+	}
 	if p == nil {
 		return ""
 	}

@@ -79,6 +79,8 @@ func newDirectoryIdentity(c *Config) (storage.Identity, error) {
 // recover reads the log and the newest snapshot and builds the node from them. replay is how long
 // that took after the node knew its members.
 func (h *Host) recover() (node *cluster.Node, replay time.Duration, err error) {
+	h.catchUp.recovering.Store(true)
+	defer h.catchUp.recovering.Store(false)
 	began := time.Now()
 	r, read, err := peering.Recover(h.store, machineOptions(&h.config), h.readSnapshot)
 	if err != nil {

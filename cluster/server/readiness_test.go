@@ -1,6 +1,7 @@
 package server
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -34,6 +35,7 @@ func TestStatusSaysWhyANodeIsNotReady(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, c.want, r.UnreadyReason)
 		require.Equal(t, c.want == "", r.Ready)
+		require.Equal(t, strings.HasPrefix(c.want, "replaying"), r.Recovering)
 	}
 }
 

@@ -75,10 +75,10 @@ func currentRate(counter string) string {
 	return fmt.Sprintf("sum((rate(%[1]s[1m]) or irate(%[1]s[5m])) and %[1]s) or 0 * count(lockstep_ready{@})", counter)
 }
 
-// onNewestNode returns a query for a property of the store that ignores the nodes that lag, and so
-// may still have deleted keys.
+// onNewestNode returns a query for a property of the store. It ignores the nodes that lag, which
+// may still have deleted keys, and those that recover, which report none.
 func onNewestNode(expr string) string {
-	return fmt.Sprintf("max(%s and topk(1, lockstep_raft_applied_index{@}))", expr)
+	return fmt.Sprintf("max(%s and topk(1, lockstep_raft_applied_index{@} > 0))", expr)
 }
 
 var rows = []row{

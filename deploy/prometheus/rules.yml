@@ -46,18 +46,20 @@ groups:
       #
       # - `no leader known`: the node can't reach the others, or they refuse it; its log says which.
       #   A new node waits for [`lockstep member add`](docs/members.md).
-      # - `receiving a snapshot`, `loading a snapshot`, `replaying the log`, `catching up`: wait while
-      #   the figures rise. If one snapshot follows another, see
+      # - `receiving a snapshot`, `loading a snapshot`, `reading its log`, `replaying the log`,
+      #   `catching up`: wait while the node makes progress. If one snapshot follows another, see
       #   [A follower does not catch up](#a-follower-does-not-catch-up).
       # - `can't forward writes`, `waiting for the leader`, `waiting for a majority`: see
       #   [Writes fail although all nodes run](#writes-fail-although-all-nodes-run).
       # - `a write to its disk has not returned`: see [LockstepDiskHangs](#lockstepdiskhangs).
       - alert: LockstepNodeNotReady
         # The average also covers a node that is ready now and then. A node that is down, one that
-        # waits to be replaced and a cluster without a leader have their own alerts.
+        # waits to be replaced and a cluster without a leader have their own alerts. Each `or` covers
+        # a scrape interval that is longer than the range.
         expr: >-
-          (avg_over_time(lockstep_ready[2m]) and lockstep_awaiting_replacement == 0
-          and on (namespace, job) max_over_time(lockstep_raft_is_leader[1m]) == 1) < 0.5
+          ((avg_over_time(lockstep_ready[2m]) or lockstep_ready) and lockstep_awaiting_replacement == 0
+          and on (namespace, job) (max_over_time(lockstep_raft_is_leader[1m]) or lockstep_raft_is_leader) == 1)
+          < 0.5
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -85,13 +87,12 @@ groups:
           description: Nothing can be written or read, except for stale reads. A majority of the voters must run and reach each other.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnoleader
 
-      # The cluster has a leader, but its log entries don't reach the disks of a majority. So writes
-      # fail, although reads may work and all nodes may be ready. Follow [Writes fail although all
-      # nodes run](#writes-fail-although-all-nodes-run).
+      # For more than one of the last two minutes, the leader's log entries have not reached the
+      # disks of a majority. So writes fail, although reads may work and all nodes may be ready.
+      # Follow [Writes fail although all nodes run](#writes-fail-although-all-nodes-run).
       - alert: LockstepCommitsStall
-        # The range keeps the alert firing while one stalled leader follows another.
-        expr: max by (namespace, job) (max_over_time(lockstep_raft_stall_seconds[1m])) > 0
-        for: 90s
+        # A duration in `for` would start over whenever one stalled leader follows another.
+        expr: sum_over_time((max by (namespace, job) (lockstep_raft_stall_seconds) > bool 0)[2m:10s]) > 6
         labels: {severity: critical}
         annotations:
           summary: "the leader of {{ $labels.job }} commits nothing"

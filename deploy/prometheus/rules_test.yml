@@ -420,15 +420,15 @@ tests:
       - {eval_time: 8m, alertname: LockstepNodeNotReady, exp_alerts: *not_ready}
       - {eval_time: 12m, alertname: LockstepNodeNotReady}
 
-  - name: one stalled leader follows another; a single short stall fires nothing
+  - name: one stalled leader follows another; short stalls fire nothing
     interval: 15s
     input_series:
-      - {series: 'lockstep_raft_stall_seconds{job="lockstep", instance="a"}', values: "5 20 0x4 5+15x5 0x20 5 0x20"}
+      - {series: 'lockstep_raft_stall_seconds{job="lockstep", instance="a"}', values: "5 20 0x4 5+15x5 0x20 5 0 0 5 5 0x16"}
       - {series: 'lockstep_raft_stall_seconds{job="lockstep", instance="b"}', values: "0x2 5 20 35 0x50"}
     alert_rule_test:
       - eval_time: 2m
         alertname: LockstepCommitsStall
-        exp_alerts:
+        exp_alerts: &stall
           - exp_labels: {severity: critical, job: lockstep}
             exp_annotations:
               summary: the leader of lockstep commits nothing
@@ -437,3 +437,14 @@ tests:
       - {eval_time: 5m, alertname: LockstepCommitsStall}
       - {eval_time: 9m15s, alertname: LockstepCommitsStall}
       - {eval_time: 10m, alertname: LockstepCommitsStall}
+
+  - name: a scrape every two minutes is enough
+    interval: 2m
+    input_series:
+      - {series: 'lockstep_raft_is_leader{job="lockstep", instance="a"}', values: "1x10"}
+      - {series: 'lockstep_raft_stall_seconds{job="lockstep", instance="a"}', values: "5+120x10"}
+      - {series: 'lockstep_ready{job="lockstep", instance="b"}', values: "0x10"}
+      - {series: 'lockstep_awaiting_replacement{job="lockstep", instance="b"}', values: "0x10"}
+    alert_rule_test:
+      - {eval_time: 7m45s, alertname: LockstepCommitsStall, exp_alerts: *stall}
+      - {eval_time: 7m45s, alertname: LockstepNodeNotReady, exp_alerts: *not_ready}

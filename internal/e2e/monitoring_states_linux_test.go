@@ -274,9 +274,6 @@ func (c *monitoredCluster) await(t *testing.T, p prometheus, s monitoredState) {
 		row, fired := p.firstRow(w, c.job), c.alerts(w, p, `ALERTS{job=%q,alertstate="firing"}`)
 		table, warnings, code := lockstep(t, "status", "--endpoint", strings.Join(endpoints, ","))
 		shown = fmt.Sprintf("%v\n%q\n%s%sexit code %d", row, fired, table, warnings, code)
-		if os.Getenv("DBG") != "" {
-			fmt.Println(s.name, shown)
-		}
 		require.Subset(w, fired, c.expand(s.fires...))
 		require.Len(w, row, len(healthyRow))
 		for title, value := range row {

@@ -39,8 +39,8 @@ func startPrometheus(t *testing.T, c *testcluster.Cluster) prometheus {
 	return runPrometheus(t, filepath.Dir(file))
 }
 
-// ruleDuration matches the durations in the rules: after "for", and in a range.
-var ruleDuration = regexp.MustCompile(`(for: |\[)(\d+[smh])\b`)
+// ruleDuration matches the durations in the rules: after "for", and a range with its step.
+var ruleDuration = regexp.MustCompile(`(for: |\[|:)(\d+[smh])\b`)
 
 // startFastPrometheus scrapes the targets of each job, with the alerts' durations divided by 20. A
 // scrape each second therefore resembles one every 20 s.

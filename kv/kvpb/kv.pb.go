@@ -4286,6 +4286,8 @@ type StatusResponse struct {
 	// Why this node is not ready, with the progress of a transfer, as text for people. It is empty if
 	// the node is ready, and in earlier releases.
 	UnreadyReason string `protobuf:"bytes,35,opt,name=unready_reason,json=unreadyReason,proto3" json:"unready_reason,omitempty"`
+	// This node is still reading its snapshot or its log, so its counts and indexes may be 0.
+	Recovering    bool `protobuf:"varint,36,opt,name=recovering,proto3" json:"recovering,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4563,6 +4565,13 @@ func (x *StatusResponse) GetUnreadyReason() string {
 		return x.UnreadyReason
 	}
 	return ""
+}
+
+func (x *StatusResponse) GetRecovering() bool {
+	if x != nil {
+		return x.Recovering
+	}
+	return false
 }
 
 // Contradiction is evidence that a data directory is not the one that the cluster relies on.
@@ -5766,7 +5775,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12!\n" +
 	"\fgrpc_address\x18\x03 \x01(\tR\vgrpcAddress\x12!\n" +
 	"\fhttp_address\x18\x04 \x01(\tR\vhttpAddress\"\x0f\n" +
-	"\rStatusRequest\"\x96\t\n" +
+	"\rStatusRequest\"\xb6\t\n" +
 	"\x0eStatusResponse\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\x04R\x04node\x12\x12\n" +
@@ -5808,7 +5817,10 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\vstall_nanos\x18! \x01(\x04R\n" +
 	"stallNanos\x12%\n" +
 	"\x0ecannot_forward\x18\" \x01(\bR\rcannotForward\x12%\n" +
-	"\x0eunready_reason\x18# \x01(\tR\runreadyReason\"g\n" +
+	"\x0eunready_reason\x18# \x01(\tR\runreadyReason\x12\x1e\n" +
+	"\n" +
+	"recovering\x18$ \x01(\bR\n" +
+	"recovering\"g\n" +
 	"\rContradiction\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04peer\x18\x02 \x01(\x04R\x04peer\x12\x14\n" +

@@ -34,7 +34,7 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 		Keys: uint64(stats.Keys), DataBytes: uint64(stats.DataBytes), DataBytesMax: uint64(st.DataBytesMax),
 		Sessions: uint64(stats.Sessions), Version: s.Version, Epoch: st.Epoch,
 		Leases: uint64(m.LeaseCount()), Watchers: uint64(watchers), Engine: engine.Linked().Name}
-	r.UnreadyReason = s.ExplainUnready()
+	r.UnreadyReason, r.Recovering = s.ExplainUnready(), s.IsRecovering()
 	r.Ready = r.UnreadyReason == ""
 	r.Warnings = append(statustext.Warnings(&st, m.DataBytes()), s.Warnings...)
 	r.DataVersion, r.HistoryAdvice, r.HistoryComplete = m.Version(), s.HistoryAdvice(), service.IsHistoryComplete(m)

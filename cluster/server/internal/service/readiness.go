@@ -37,8 +37,12 @@ func (s *Service) WaitReason() string {
 	return s.Waiting()
 }
 
-// CatchUpProgress returns the result of Options.Progress, or "".
-func (s *Service) CatchUpProgress() string {
+// IsRecovering reports whether this node knows no leader, and is still reading its data.
+func (s *Service) IsRecovering() bool {
+	return s.Backend.Status().Role.Leader == 0 && s.catchUpProgress() != ""
+}
+
+func (s *Service) catchUpProgress() string {
 	if s.Progress == nil {
 		return ""
 	}
@@ -47,7 +51,7 @@ func (s *Service) CatchUpProgress() string {
 
 // ExplainUnready is like UnreadyReason, with the details that an operator needs.
 func (s *Service) ExplainUnready() string {
-	reason, progress, st := s.UnreadyReason(), s.CatchUpProgress(), s.Backend.Status()
+	reason, progress, st := s.UnreadyReason(), s.catchUpProgress(), s.Backend.Status()
 	switch {
 	case reason == "" || s.IsStopping():
 		return reason

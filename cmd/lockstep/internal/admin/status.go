@@ -69,6 +69,8 @@ type nodeStatus struct {
 	CannotForward bool `json:"cannot_forward,omitempty"`
 	// UnreadyReason is why the node is not ready, as text for people.
 	UnreadyReason string `json:"unready_reason,omitempty"`
+	// Recovering is set while the node reads its snapshot or its log.
+	Recovering bool `json:"recovering,omitempty"`
 
 	// slow and members are this node's view of the others, from which clusterStatus takes its own.
 	slow    []*kvpb.SlowNode
@@ -228,7 +230,7 @@ func (n *nodeStatus) fillFrom(s *kvpb.StatusResponse) {
 	n.Version, n.Engine, n.Warnings = s.GetVersion(), engine.Named(s.GetEngine()).Name, s.GetWarnings()
 	n.Waiting, n.slow, n.Contradictions = s.GetWaiting(), s.GetSlowNodes(), s.GetContradictions()
 	n.StallSeconds, n.CannotForward = float64(s.GetStallNanos())/1e9, s.GetCannotForward()
-	n.UnreadyReason = s.GetUnreadyReason()
+	n.UnreadyReason, n.Recovering = s.GetUnreadyReason(), s.GetRecovering()
 	n.DataVersion, n.HistoryAdvice = s.GetDataVersion(), s.GetHistoryAdvice()
 	n.HistoryBytes, n.HistoryBytesMax = s.GetHistoryBytes(), s.GetHistoryBytesMax()
 	n.HistoryMinutes, n.HistoryComplete = s.GetHistoryMillis()/60_000, s.GetHistoryComplete()
@@ -272,9 +274,12 @@ func (s *clusterStatus) exitError() error {
 			"the addresses belong to different clusters")
 	case s.Leader == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.Waiting != "" }):
 		return exit.New(exit.Failure, "see why nodes wait to be replaced", "no leader is known")
+	case s.Leader == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.Recovering }):
+		return exit.New(exit.Failure, "wait until the nodes have recovered their data", "no leader is known")
 	case s.Leader == 0 && !slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.Term > 0 }):
 		return exit.New(exit.Failure, "a new cluster waits for all founding nodes: start them and open their "+
-			"peer ports; each node's log names those that it can't reach", "no leader is known")
+			"peer ports; each node's log names those that it can't reach. A node with --join waits until a "+
+			"running cluster adds it", "no leader is known")
 	case s.Leader == 0:
 		return exit.New(exit.Failure, s.noLeaderAdvice(), "no leader is known")
 	}
