@@ -1,10 +1,10 @@
 # With the bug removed-node-keeps-successor of sim/bugs (the successor of a member that an operator removes inherits its number)
 # this run fails the check "replacement".
 version: 1
-seed: 167
+seed: 510
 profile: standard
 nodes: 3
-safety: 0s
+safety: 120ms
 liveness: 60s
 node:
   tick: 100ms
@@ -14,6 +14,7 @@ node:
   snapshot_entries: 1000
   tail_entries: 1000
   segment_bytes: 65536
+  founding_version: 4
 network:
   latency_min: 1ms
   latency_max: 1ms
@@ -25,10 +26,10 @@ clients:
   count: 1
   pipeline: 1
   sessions: true
-  attempt: 2s
-  deadline: 6s
+  attempt: 500ms
+  deadline: 3s
 replacement: automatic
 faults:
-  - {at: 0s, do: rot, node: "2", part: log}
+  - {at: 100ms, do: wipe, node: "2"}
 operations:
-  - {at: 3s, client: 1, do: remove, node: 2, number: 1}
+  - {at: 2.9s, client: 1, do: remove, node: 2, number: 1}

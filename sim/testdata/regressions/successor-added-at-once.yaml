@@ -1,10 +1,10 @@
 # With the bug successor-added-at-once of sim/bugs (a leader adds an applicant without observing the member's silence)
 # this run fails the check "replacement".
 version: 1
-seed: 6
+seed: 1
 profile: standard
 nodes: 3
-safety: 0s
+safety: 885.105ms
 liveness: 60s
 node:
   tick: 100ms
@@ -14,6 +14,7 @@ node:
   snapshot_entries: 1000
   tail_entries: 1000
   segment_bytes: 65536
+  founding_version: 4
 network:
   latency_min: 1ms
   latency_max: 1ms
@@ -29,5 +30,5 @@ clients:
   deadline: 6s
 replacement: automatic
 faults:
-  - {at: 0s, do: rot, node: "3", part: log}
+  - {at: 700ms, do: rot, node: "2", part: end}
 operations: []
