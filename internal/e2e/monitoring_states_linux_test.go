@@ -34,8 +34,8 @@ type monitoredState struct {
 
 	// row has a pattern for each panel of the first row that differs from healthyRow.
 	row map[string]string
-	// fires are the alerts that must fire, each with its node, and mayFire those whose time depends
-	// on elections. No other alert may ever have fired.
+	// fires are the alerts that must fire, each with its node, and mayFire those that depend on
+	// the timing of elections. No other alert may ever have fired.
 	fires, mayFire []string
 	// status is a pattern for the standard error of `lockstep status`, and code its exit code.
 	status string
@@ -109,8 +109,9 @@ func monitoredStates() []monitoredState {
 			"Leader": "[123]", "Nodes ready": "[123]", "No commit for": positive, "Operations": positive,
 			"Failures": positive,
 		},
-		fires:   []string{"LockstepCommitsStall", "LockstepErrors"},
-		mayFire: []string{"LockstepLeaderChanges", "LockstepNoLeader", "LockstepNodeNotReady"},
+		fires: []string{"LockstepCommitsStall", "LockstepErrors"},
+		// A follower whose link for entries is broken seems absent while Raft has cleared its flag.
+		mayFire: []string{"LockstepLeaderChanges", "LockstepNoLeader", "LockstepNodeNotReady", "LockstepMemberAbsent"},
 		status:  `(?s).*warning: the leader, node \d, has committed nothing for \S+ check the MTU.*`,
 	}, {
 		name: "cut-off", after: func(t *testing.T, c *monitoredCluster) {
@@ -172,10 +173,11 @@ func TestMonitoringShowsTheTrueState(t *testing.T) {
 		clusters[i].await(t, p, s)
 	}
 
-	// Each state has now lasted longer than most alerts need. The others must not be pending.
+	// Each state has now lasted longer than most alerts need. The others must not stay pending.
 	for i, s := range states {
 		c := clusters[i]
-		fired := c.alerts(t, p, `max_over_time(ALERTS{job=%[1]q,alertstate="firing"}[1h]) or ALERTS{job=%[1]q}`)
+		fired := c.alerts(t, p, `max_over_time(ALERTS{job=%[1]q,alertstate="firing"}[1h]) or `+
+			`(ALERTS{job=%[1]q} and ALERTS offset 3s)`)
 		for _, alert := range fired {
 			name, _, _ := strings.Cut(alert, " ")
 			assert.True(t, slices.Contains(c.expand(s.fires...), alert) || slices.Contains(s.mayFire, name),
