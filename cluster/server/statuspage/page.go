@@ -119,8 +119,16 @@ func Write(w io.Writer, r Reading, h *History) error {
 func (r *Reading) isLeader() bool { return r.Status.Role.State == cluster.Leader }
 
 func (r *Reading) facts() []fact {
+	process := []fact{
+		{"uptime", formatAge(r.Now.Sub(r.Began))},
+		{"version", r.Version},
+		{"engine", engine.Linked().String()},
+	}
+	if r.Recovers { // the store's figures are 0, which would look like a loss of data
+		return process
+	}
 	s := &r.Status
-	return []fact{
+	return append([]fact{
 		{"term", human.Thousands(s.Role.Term)},
 		{"commit index", human.Thousands(s.Commit)},
 		{"pending writes, reads", human.Thousands(s.Pending) + ", " + human.Thousands(s.Reads)},
@@ -129,10 +137,7 @@ func (r *Reading) facts() []fact {
 		{"history", r.describeHistory()},
 		{"leases", human.Thousands(r.Leases)},
 		{"watches on this node", human.Thousands(r.Watches)},
-		{"uptime", formatAge(r.Now.Sub(r.Began))},
-		{"version", r.Version},
-		{"engine", engine.Linked().String()},
-	}
+	}, process...)
 }
 
 func (e *Election) view(now time.Time) electionView {

@@ -144,6 +144,7 @@ func TestWhatAPageSaysFirst(t *testing.T) {
 			h.Look(r.Now, r.Status.Peers)
 			page := write(t, r, h)
 			require.Contains(t, text(page), c.want)
+			require.Equal(t, !r.Recovers, strings.Contains(page, "<dt>keys</dt>"))
 			require.Contains(t, page, `<section class="verdict" data-standing="`+c.standing+`"`)
 		})
 	}
