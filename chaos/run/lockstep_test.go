@@ -10,7 +10,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/chaos/coordination"
+	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/timens"
@@ -139,6 +141,24 @@ func TestARealRun(t *testing.T) {
 	require.NoFileExists(t, filepath.Join(o.Dir, "running.json"))
 	begun := slices.DeleteFunc(r.Faults, func(i *faults.Injected) bool { return i.To == i.From })
 	require.Len(t, r.History.Marks, len(r.Leaders)+len(begun))
+}
+
+// On a busy machine, a new node may lead before the driver has seen its promotion.
+func TestEnterFinishesIfTheNewNodeLeads(t *testing.T) {
+	t.Parallel()
+	o := lockstepOptions(t)
+	c, err := cluster.Start(cluster.Options{Driver: o.Driver, Nodes: 3, Dir: t.TempDir(), Links: cluster.Direct()})
+	require.NoError(t, err)
+	defer c.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	leader := 0
+	require.NoError(t, c.Await(ctx, "a leader", func(all map[int]driver.State) bool {
+		leader = cluster.LeaderOf(all)
+		return c.AllReady(all)
+	}))
+	others := slices.Delete(c.Addresses(), leader-1, leader)
+	require.NoError(t, o.Driver.(driver.Replacer).Enter(ctx, c.Place(leader), others))
 }
 
 // A cluster keeps its acknowledged writes when the leader is killed, and then all nodes.

@@ -220,6 +220,8 @@ func (n *Native) Enter(ctx context.Context, p driver.Place, all []driver.Address
 	if err != nil {
 		return err
 	}
+	// The new node may be elected before its promotion is confirmed, and only the leader can do so.
+	all = slices.Concat(all, []driver.Addresses{p.Public})
 	m := &kvpb.Member{
 		Node: p.ID, Instance: instance, PeerAddress: p.Public.Peer, HttpAddress: p.Public.HTTP,
 		GrpcAddress: p.Public.GRPC, Learner: true,
