@@ -64,7 +64,7 @@ func (p *process) checkAdvice(err error) {
 	noQuorum := !older && (members == 0 || lost > 0 && members <= lost+1)
 	oneOfTwo := !older && !noQuorum && !requested && members == 1 && p.w.plan.Nodes == 2 && p.configured <= 2
 	needsSwitch := !switched && (noQuorum || a.rounds > 10)
-	needsOperator := !requested && (!automatic || a.old.Keep || needsSwitch || !noQuorum && a.rounds > 30)
+	needsOperator := !requested && (!automatic || a.old.Keep || needsSwitch || (!noQuorum && a.rounds > 30))
 	right := !says("#a-contradiction") && !says("restored") && says("upgrade") == older &&
 		(says("is lost, too") || says("not complete")) == (noQuorum && lost > 0) && says("one of two") == oneOfTwo &&
 		(says("no member answers") || says("no other node")) == (noQuorum && lost == 0) &&
