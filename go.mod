@@ -5,9 +5,8 @@ go 1.26.0
 require (
 	// The latencies of lockstep bench, exact to three digits in bounded memory.
 	github.com/HdrHistogram/hdrhistogram-go v1.4.0
-	// The reference checker in tests. It also confirms each violation of up to 1,000 operations
-	// that our own search finds. It is not the only checker, because its memory grows with the
-	// square of a key's operations.
+	// Checks each history a second time, to confirm the verdict of our faster checker. It is not
+	// the only checker, because unaided its memory grows with the square of a key's operations.
 	github.com/anishathalye/porcupine v1.3.1
 	// Chooses the shard of a key, identically on every node. hash/maphash differs between
 	// processes.

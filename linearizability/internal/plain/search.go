@@ -95,6 +95,10 @@ func (s *search) linearize(states []any, window []*operation) *state {
 		s.best.missing = required
 	}
 	s.cacheBytes, s.bitsetBytes = 0, len(window)/8
+	// Porcupine requires pure functions, but Step and Equal update the budget and s.best, and Step
+	// rejects operations once the budget has ended. That is safe only because this model has no
+	// Partition, so one goroutine calls them, and because nothing replays a linearization. Never
+	// pass this model to porcupine.Visualize, which replays and panics on a rejected step.
 	model := porcupine.NondeterministicModel{
 		Init:  func() []any { return states },
 		Step:  func(from, o, _ any) []any { return s.step(from.(*state), o.(*operation)) },
