@@ -9,6 +9,11 @@ import (
 
 // While more writes arrive than its quorum's links or disks can carry, a leader refuses those that
 // wait too long. Keep-alives overtake the queue, but no batch, so batches on a slow link are small.
+// A write that is not refused still waits for the batches in flight: up to 4 s with values of
+// 100 kB on a saturated link of 1 MB/s, and up to five syncs on a slow disk.
+//
+// The leader does not learn that a client without a deadline has hung up, if its write came through
+// a follower or a pipeline. Refusals then begin later, when writes expire or fill the queue.
 
 // overtakingMax bounds the keep-alives that overtake for one batch. It is half a batch, so that
 // they can't starve other writes.

@@ -12,7 +12,8 @@
 // call until the call is done, until a retry can't help, or until the deadline. The deadline is
 // that of the context, or Config.Timeout if the context has none. Operations of all goroutines
 // share one pipeline stream per node, and are sent in batches. Package policy makes the retry
-// decisions.
+// decisions. A write that an overloaded cluster keeps refusing fails up to 2 s before its deadline,
+// because a later attempt could not finish in time.
 //
 // # Outcomes
 //
@@ -49,7 +50,8 @@
 // the client opens trial connections to the address, with pauses that grow to 8 s. It moves once
 // one reaches another node that knows a leader. Calls in progress finish on the old connection, and
 // watches resume on the new one. The option [Node] names an address, so its calls move too. An
-// address that a single member advertises needs no trial connections.
+// address that a single member advertises needs no trial connections. A client that only watches
+// notices a node without a leader after about 7 s, and a frozen node after 13 s.
 //
 // It leaves a follower that the cluster reports as slow. If over 1% of its calls are unusually
 // slow, it sends the same read to two nodes, and moves if the other is repeatedly much faster. A

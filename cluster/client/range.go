@@ -99,7 +99,9 @@ func keyValueOf(item *kvpb.KeyValue, revision uint64) KeyValue {
 // The list survives the compaction of its revision if the keys that remain are unchanged, so the
 // loop may rewrite the keys that it has received. Otherwise the error is ErrCompacted. The error is
 // the same if List must open a new stream after the compaction, because its node has failed or the
-// loop is too slow. docs/client.md has the rates.
+// loop is too slow. By default the loop must consume 1 MiB of the list every 30 s, and each page (a
+// message of the stream, up to 256 KiB) within 10 s. Pages that you read with Range and Page.Next
+// are separate reads, which fail after any compaction of their revision.
 func (c *Client) List(ctx context.Context, prefix []byte, options ...RangeOption) iter.Seq2[KeyValue, error] {
 	return func(yield func(KeyValue, error) bool) {
 		l := &pager{client: c, cancel: func() {}}

@@ -18,7 +18,8 @@
 //     the progress of all.
 //
 // The Lock and Election services (lock.go, election.go, lock_queue.go, lock_index.go) are the
-// exception: a call writes a key, and then watches the keys before it.
+// exception: a call writes a key, and then watches the keys before it. For thousands of waiters on
+// one lock, prefer the Lock service: with clientv3's mutex, each waiter reads the entire queue.
 //
 // The simulator runs all handlers, so their goroutines, timers and waits go through scheduler.go.
 //
@@ -82,5 +83,7 @@
 //
 // If a response's keys are read again for each part, a compaction meanwhile closes the connection
 // unless the remaining keys are unchanged, since gRPC can't fail a message that has begun. The
-// previous values of a delete and the events of a large revision always need the history.
+// previous values of a delete and the events of a large revision always need the history. The
+// connection also closes if the node meanwhile takes longer than server.request-timeout to install
+// a snapshot.
 package etcd
