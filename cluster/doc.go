@@ -81,19 +81,23 @@
 //	read, follower_read, leader_lease      linearizable reads
 //	readiness                              whether the node can serve
 //	stalled_leader, forward_link           links that fail while heartbeats pass
+//	silent_leader                          forgetting a leader that is no longer heard
 //	tick, log_time                         timers, and the replicated clock that expires leases
 //	log_cache, log_retention               the log entries that are held in memory
 //	log_retained, log_read                 older entries on disk, for a follower that catches up
-//	snapshot*, backup, recovered           saving, sending and installing snapshots; startup
+//	snapshot*, backup, recovered, replay   saving, sending and installing snapshots; startup
+//	maintenance                            the pace of the machine's background work
 //	membership*, peer_admission            changes of members
 //	replacement*, node_number              a successor for a member that has lost its state
 //	health, delay_window, slow_*           slow nodes, and leaders that hand over
+//	load_shedding                          whether a leader is slow, or only saturated
 //	leader_transfer, fast_failover         changes of leader
 //	leader_commands, upgrade               commands that the leader proposes by itself
-//	disk_hang, lost_entries                disks that hang or lose synced data
+//	disk_hang, disk_full, lost_entries     disks that hang, fill up or lose synced data
 //	crosscheck, contradiction              directories that went back, and logs that have diverged
-//	memory_pressure, large_delete          backpressure
+//	memory_*, large_delete                 the use of memory, and backpressure
 //	overload                               more writes than the links or disks can carry
 //	message*, codec, reason                peer messages and the reasons for refusals
 //	invariants*                            assertions, which are off in production
+//	logger, deprecated*                    raft's logger; names that are kept for compatibility
 package cluster
