@@ -4,6 +4,29 @@ import (
 	"math"
 )
 
+// To add a write, take these steps; RevokeLease is an example of most. A read needs a method of
+// Machine instead of the first four. service, grpcapi, httpapi and apidoc are directories of
+// cluster/server/internal.
+//
+//  1. Define the command here, with its kind last, because code compares kinds by their order.
+//     Validate it in command_validate.go. Count new fields of variable size in command_cost.go. If
+//     it can enlarge the store, extend maxGrowth in cluster/proposal.go.
+//  2. Encode it in codec_batch.go and kvpb/command.proto, under a new version (see
+//     docs/format/command.md). New state also needs snapshot_*.go and machine_hash.go.
+//  3. Apply it in apply.go and apply_command.go.
+//  4. Add any new field of Result to storedResult in session.go and to
+//     internal/peering/reply_codec.go. Otherwise retries and forwarded writes lose it.
+//  5. Declare the method in a new service in kvpb/kv.proto, since exported interfaces must not
+//     grow, and run `make generate`. Give it a role in service/method.go.
+//  6. Check access to its keys in grpcapi/authorize.go and httpapi/authorize.go. Without a case
+//     there, gRPC checks at most the field key. etcd's API uses cluster/etcd/key_access.go, and
+//     leases use service/authorize_lease.go.
+//  7. Serve it through Service.Execute, or a read through Service.Linearize. It needs a handler in
+//     grpcapi, and a route in httpapi/route.go and apidoc/openapi.yaml.
+//  8. Call it from cluster/client and cmd/lockstep/internal/kv.
+//  9. Extend sim/internal/model and sim/client_command_grammar.go, and plant a bug in sim/bugs. If
+//     client histories record it, extend linearizability/history and the models of both checkers.
+
 // CommandKind identifies what a command does. The numbers match kvpb.CommandKind and never change.
 type CommandKind uint8
 

@@ -27,7 +27,7 @@ const (
 	works   = "works as with etcd"
 	differs = "works, [in its own way](../../docs/etcd.md#what-differs)"
 	refused = "refused, with what to do instead"
-	notRun  = "not run: a benchmark of a minute, or no request"
+	notRun  = "not run: `check perf` takes a minute, and the others contact no server"
 )
 
 // command is a shell script that tests a command of etcdctl, with a regular expression for its
