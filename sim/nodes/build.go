@@ -137,7 +137,7 @@ func (c *command) compile(ctx context.Context, sources map[string]string, v vari
 			continue
 		}
 		done++
-		c.line.Show("compile", fmt.Sprintf("%s compiling with the patched runtime: %d of %d packages, %v",
+		c.line.Show("compile", fmt.Sprintf("%s compiling (patched runtime): %d of %d packages, %v",
 			progress.Bar(float64(done), float64(len(stale))), done, len(stale), time.Since(began).Round(time.Second)))
 	}
 	c.line.Clear()

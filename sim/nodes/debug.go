@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 )
 
 // debugVariants keep the paths of the sources, which a debugger needs. The first is easier to step
@@ -46,7 +48,7 @@ func (c *command) debugSeed(ctx context.Context, p program) error {
 		c.printf("dlv is not installed; go install github.com/go-delve/delve/cmd/dlv@latest installs it\n")
 		return nil
 	}
-	if !c.line.Terminal {
+	if terminal.Columns(os.Stderr) == 0 {
 		return nil
 	}
 	// dlv handles Ctrl-C itself, so ctx must not stop it.

@@ -8,7 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/term"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 )
 
 const (
@@ -19,8 +20,9 @@ const (
 	barCells         = 16
 )
 
-// Line is a progress line. On a terminal it is redrawn in place; in a file or pipe an occasional
-// new line is printed. It is not safe for concurrent use.
+// Line is a progress line. On a terminal it is redrawn in place and cut to the width, so what
+// matters most should come first. In a file or pipe, or with TERM=dumb, an occasional new line is
+// printed. It is not safe for concurrent use.
 type Line struct {
 	Terminal   bool
 	out        io.Writer
@@ -32,8 +34,7 @@ type Line struct {
 
 // NewLine returns a progress line that writes to out.
 func NewLine(out io.Writer) *Line {
-	f, ok := out.(*os.File)
-	return &Line{out: out, Terminal: ok && term.IsTerminal(int(f.Fd()))}
+	return &Line{out: out, Terminal: terminal.Columns(out) > 0 && os.Getenv("TERM") != "dumb"}
 }
 
 // Delay suppresses the line for an initial period, so that a quick command shows no progress. The
@@ -60,13 +61,32 @@ func (l *Line) Show(phase, text string) {
 		return
 	}
 	l.nextUpdate, l.drawn = now.Add(terminalInterval), true
-	fmt.Fprintf(l.out, "\r\x1b[K%s", text)
+	// A terminal that is narrowed may reflow the line into several rows. So the cursor waits at the
+	// line's start, and ESC [ J erases the rows below. That code follows the text, because in the
+	// screen's first cell it would make tmux save the screen to its history.
+	fmt.Fprintf(l.out, "\r\x1b[K%s\x1b[J\r", truncate(human.Clean(text), terminal.Columns(l.out)))
+}
+
+// truncate cuts text so that the last of the columns stays empty, since some terminals wrap as soon
+// as it is written. If columns is 0, there is no limit.
+func truncate(text string, columns int) string {
+	if columns == 0 || terminal.Width(text) < columns {
+		return text
+	}
+	kept := ""
+	for i := range text {
+		if terminal.Width(text[:i]+"…") >= columns {
+			break
+		}
+		kept = text[:i] + "…"
+	}
+	return kept
 }
 
 // Clear erases the line from a terminal, so that other output starts on a clean line.
 func (l *Line) Clear() {
 	if l.drawn {
-		fmt.Fprint(l.out, "\r\x1b[K")
+		fmt.Fprint(l.out, "\r \x1b[J\r\x1b[K") // see Show
 		l.drawn = false
 	}
 }

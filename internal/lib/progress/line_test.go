@@ -35,6 +35,6 @@ func TestOnATerminal(t *testing.T) {
 		l.Show("load", "b")
 		l.Clear()
 		l.Clear()
-		require.Equal(t, "\r\x1b[Ka\r\x1b[Kb\r\x1b[K", out.String())
+		require.Equal(t, "\r\x1b[Ka\x1b[J\r\r\x1b[Kb\x1b[J\r\r \x1b[J\r\x1b[K", out.String())
 	})
 }

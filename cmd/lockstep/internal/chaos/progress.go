@@ -15,11 +15,8 @@ func formatProgress(p run.Progress) string {
 	if p.Phase != "faults" {
 		return p.Phase
 	}
-	text := fmt.Sprintf("%s %v %s ops/s, median %v", progress.Bar(p.After.Seconds(), p.Of.Seconds()),
-		p.After.Round(time.Second), human.Thousands(p.Counts.Acknowledged()), p.Median.Round(100*time.Microsecond))
-	if n := p.Counts.Unknown + p.Counts.Refused; n > 0 {
-		text += fmt.Sprintf(", %d refused or unknown", n)
-	}
+	text := fmt.Sprintf("%s %v %s ops/s", progress.Bar(p.After.Seconds(), p.Of.Seconds()),
+		p.After.Round(time.Second), human.Thousands(p.Counts.Acknowledged()))
 	if p.Leader > 0 {
 		text += fmt.Sprintf(", n%d leads", p.Leader)
 	} else {
@@ -31,6 +28,10 @@ func formatProgress(p run.Progress) string {
 	text += fmt.Sprintf(", fault %d", p.Faults)
 	if len(p.Active) > 0 {
 		text += ": " + strings.Join(p.Active, "; ")
+	}
+	text += fmt.Sprintf(", median %v", p.Median.Round(100*time.Microsecond))
+	if n := p.Counts.Unknown + p.Counts.Refused; n > 0 {
+		text += fmt.Sprintf(", %d refused or unknown", n)
 	}
 	return text
 }

@@ -106,8 +106,8 @@ func (m *progressMeter) hide() {
 // show draws the meter. The caller must hold mu.
 func (m *progressMeter) show() {
 	if !m.hidden {
-		m.line.Show("", fmt.Sprintf("%s file %d of %d, %s: %s, %s",
-			m.bar(), m.file+1, m.files, m.name, m.formatPhase(), time.Since(m.began).Round(time.Second)))
+		m.line.Show("", fmt.Sprintf("%s file %d of %d: %s, %s, %s",
+			m.bar(), m.file+1, m.files, m.formatPhase(), time.Since(m.began).Round(time.Second), m.name))
 	}
 }
 

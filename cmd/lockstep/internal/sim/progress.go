@@ -39,11 +39,11 @@ func (m *progressMeter) format(c fleet.Counts, after time.Duration) string {
 	if m.seeds > 0 {
 		share = max(share, float64(c.Seeds)/float64(m.seeds))
 	}
-	line := fmt.Sprintf("%s %s %s, %s simulated, %s, %s, slowest %d (%.2f s)", progress.Bar(share, 1),
-		after.Round(time.Second), human.Count(int(c.Seeds), "seed"), c.Simulated.Round(time.Second),
-		human.Count(c.Operations, "operation"), human.Count(c.Injected, "fault"), c.Slowest, c.SlowestTime.Seconds())
+	seeds := human.Count(int(c.Seeds), "seed")
 	if c.Failures > 0 {
-		line += ", FAILED: " + human.Thousands(c.Failures)
+		seeds += ", FAILED: " + human.Thousands(c.Failures)
 	}
-	return line
+	return fmt.Sprintf("%s %s %s, %s simulated, %s, %s, slowest %d (%.2f s)", progress.Bar(share, 1),
+		after.Round(time.Second), seeds, c.Simulated.Round(time.Second),
+		human.Count(c.Operations, "operation"), human.Count(c.Injected, "fault"), c.Slowest, c.SlowestTime.Seconds())
 }

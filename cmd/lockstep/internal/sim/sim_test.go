@@ -199,8 +199,8 @@ func TestTheReplayNamesTheProfile(t *testing.T) {
 
 func TestProgress(t *testing.T) {
 	c := failedSummary().Counts
-	require.Equal(t, "[########........] 30s 1,234 seeds, 20h0m0s simulated, 500,000 operations, 70,000 faults, "+
-		"slowest 8 (1.00 s), FAILED: 2",
+	require.Equal(t, "[########........] 30s 1,234 seeds, FAILED: 2, 20h0m0s simulated, 500,000 operations, "+
+		"70,000 faults, slowest 8 (1.00 s)",
 		(&progressMeter{length: time.Minute}).format(c, 30*time.Second))
 	c.Failures = 0
 	require.Equal(t,
