@@ -63,7 +63,7 @@ export GO
 ##@ Run
 
 # NODES=5 DIR=/var/tmp/five
-up: build ## start three nodes on this machine, with their data in ./data; Ctrl-C stops them
+up: build ## start three local nodes, with their data in ./data, until Ctrl-C
 	@$(LOCKSTEP) up --dir $(DIR_WORD) $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
 
 down: build ## stop the nodes that `make up` started; their data stays
@@ -105,23 +105,23 @@ demo: build ## plant a bug in a copy, find it, shrink it, and name its timeline 
 	@$(GO) run ./internal/devtools/demo
 
 # ARGS="--seed 17 --debug". ARGS=--help lists the flags.
-sim-nodes: ## run complete nodes and real clients from a seed (1 min; 3 min the first time)
+sim-nodes: ## simulate complete nodes and clients (1 min; 3 min the first time)
 	@if [ ! -x bin/sim-nodes/sim-nodes ]; then echo "building the command: up to a minute the first time" >&2; fi
 	@$(IN_SIM_NODES) $(GO) build -buildvcs=false -o ../../bin/sim-nodes/sim-nodes .
 	@bin/sim-nodes/sim-nodes $(ARGS)
 
 # ARGS="--nodes 5 --for 10m --faults kill,pause"
-chaos: build ## run real nodes under faults, and check what their clients saw (2 min)
+chaos: build ## run real nodes under faults, and check what clients saw (2 min)
 	@$(LOCKSTEP) chaos $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
 
-check: build ## check the last histories of sim, sim-nodes and chaos, and known violations
+check: build ## check the last runs' histories, and known violations
 	@$(GO) run ./internal/devtools/check
 
 # `GOFLAGS=-count=1 make test` ignores Go's test cache.
-test: build gotestsum ## test every package, and a real cluster (10 min the first time, then 1 to 5)
+test: build gotestsum ## test every package and a real cluster (10 min at first, then 1 to 5)
 	@scripts/test.sh short
 
-test-all: build gotestsum ## test at full length, with the race detector, browsers and old releases (30 min)
+test-all: build gotestsum ## test at full length, with race detector and browsers (30 min)
 	@scripts/test.sh all
 
 test-raft-core: build tools ## lint and test the module of the engine raft-core (2 min)
@@ -176,7 +176,7 @@ cover: ## measure how much of the code the quick Go tests run
 # ARGS="--workload b --workers 16"
 # Without ARGS, the load test of shrtyk/kv-store comes first, at a rate that two slow CPUs sustain.
 # It has no bounds, and --in-flight limits its sockets, so that a busy machine does not fail it.
-bench: build ## measure throughput and latency; includes etcd after `make peers` (3 min)
+bench: build ## measure throughput and latency; with etcd after `make peers` (3 min)
 ifeq ($(strip $(ARGS)),)
 	@echo "1 of 2: kv-store's load test, HTTP at a fixed rate" >&2
 	@$(LOCKSTEP) bench run lockstep-http --workload mixed --rate 1500 --arrivals even --in-flight 500 --keys 1000 --for 5s --warmup 1s --out reports/bench-open
@@ -273,7 +273,7 @@ kube-runner: build ## build the tests that kube, kube-storage and kube-move run
 
 ##@ Develop
 
-verify: lint generated cross no-replace api-compat ## run all checks except tests: lint, generated, cross, no-replace, api-compat, docs
+verify: lint generated cross no-replace api-compat ## run all checks except tests: linters, generated code, API, docs
 	$(GO) test -count=1 ./internal/lint
 
 fmt: ## format the code

@@ -26,6 +26,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
 	"github.com/spf13/pflag"
 )
@@ -62,7 +63,7 @@ func main() {
 		return
 	}
 	if err != nil && err != errFailed {
-		fmt.Fprintln(os.Stderr, "sim-nodes:", err)
+		fmt.Fprintln(terminal.NewWriter(os.Stderr), "sim-nodes:", err)
 	}
 	os.Exit(int(exit.CodeOf(err)))
 }
@@ -171,10 +172,15 @@ func (c *command) printf(format string, args ...any) {
 	fmt.Fprintf(c.out, format, args...)
 }
 
+// printWrapped is printf for text without a command to paste, which a terminal gets wrapped.
+func (c *command) printWrapped(format string, args ...any) {
+	c.printf("%s", terminal.Wrap(fmt.Sprintf(format, args...), terminal.Columns(c.out)))
+}
+
 // printVerdict prints the first line of the result, and then the text that was held back.
 func (c *command) printVerdict(format string, args ...any) {
 	c.line.Clear()
-	fmt.Fprintf(c.out, format+"\n\n", args...)
+	fmt.Fprintf(terminal.NewWriter(c.out), format+"\n\n", args...)
 	c.release()
 }
 

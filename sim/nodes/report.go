@@ -123,7 +123,7 @@ func (c *command) explainFailure(ctx context.Context, r *result) error {
 func (c *command) printRun(r *result, replay string) {
 	for _, f := range r.Failures[:min(len(r.Failures), failuresMax)] {
 		indent := "  "
-		for _, line := range human.Wrap(f, 96, 4) {
+		for _, line := range human.Wrap(f, 76, 5) {
 			c.printf("%s%s\n", indent, oneLine(line))
 			indent = "    "
 		}
@@ -144,7 +144,7 @@ func (c *command) printRun(r *result, replay string) {
 		if text, err := os.ReadFile(path); err == nil {
 			c.printf("%-10s %s\n", file.label, path)
 			for _, line := range file.excerpt(string(text)) {
-				c.printf("  %s\n", oneLine(strings.ReplaceAll(line, "\t", "    ")))
+				c.printWrapped("  %s\n", oneLine(strings.ReplaceAll(line, "\t", "    ")))
 			}
 		}
 	}

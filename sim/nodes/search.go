@@ -134,7 +134,7 @@ func (c *command) search(ctx context.Context, p program) (err error) {
 		if s.add(&r); s.Failed > 0 && !c.keepGoing {
 			break
 		} else if len(r.Failures) > 0 {
-			c.printf("seed %d: %s\n", r.seed, oneLine(r.Failures[0]))
+			c.printWrapped("seed %d: %s\n", r.seed, oneLine(r.Failures[0]))
 		}
 	}
 	if s.Seeds == 0 {
@@ -181,36 +181,36 @@ func (c *command) printTotals(last *result, elapsed time.Duration) {
 		raced = "all with the race detector"
 	}
 	if !c.single {
-		c.printf("seeds      %s, from %d on; %s ran twice, %s\n",
+		c.printWrapped("seeds      %s, from %d on; %s ran twice, %s\n",
 			human.Thousands(s.Seeds), s.From, human.Thousands(s.Repeated), raced)
 	} else if last.Hash != "" {
-		c.printf("seed       %d, hash %s\ncluster    %s\nworkloads  %s\n",
+		c.printWrapped("seed       %d, hash %s\ncluster    %s\nworkloads  %s\n",
 			last.seed, last.Hash, last.Setup, strings.Join(last.Workloads, ", "))
 	}
 	if cpu := s.CPU.Seconds(); s.Virtual > 0 {
-		c.printf("simulated  %v with %s and %s\n", s.Virtual.Round(time.Second),
+		c.printWrapped("simulated  %v with %s and %s\n", s.Virtual.Round(time.Second),
 			human.Count(s.Operations, "operation"), human.Count(s.Faults, "fault"))
-		c.printf("time       %.1f s; per CPU second %.2f seeds, %.0f virtual seconds and %.0f operations\n",
+		c.printWrapped("time       %.1f s; per CPU second %.2f seeds, %.0f virtual seconds and %.0f operations\n",
 			elapsed.Seconds(), float64(s.Seeds)/cpu, s.Virtual.Seconds()/cpu, float64(s.Operations)/cpu)
 	}
 	if s.Porcupine.Checked > 0 {
-		c.printf("porcupine  %s\n", s.Porcupine)
+		c.printWrapped("porcupine  %s\n", s.Porcupine)
 	}
 	if c.single && s.Unchecked > 0 {
-		c.printf("unchecked  %s\n", strings.Join(last.Unchecked, "\n           "))
+		c.printWrapped("unchecked  %s\n", strings.Join(last.Unchecked, "\n           "))
 	} else if s.Unchecked > 0 {
-		c.printf("unchecked  in %s a check had too little evidence\n", human.Count(s.Unchecked, "seed"))
+		c.printWrapped("unchecked  in %s a check had too little evidence\n", human.Count(s.Unchecked, "seed"))
 	}
 	label := "not judged"
 	for _, what := range slices.Sorted(maps.Keys(s.NotJudged)) {
-		c.printf("%-10s %s: %s\n", label, what, human.Thousands(s.NotJudged[what]))
+		c.printWrapped("%-10s %s: %s\n", label, what, human.Thousands(s.NotJudged[what]))
 		label = ""
 	}
-	c.printf("engine     %s\n", engine.Named(s.Engine))
+	c.printWrapped("engine     %s\n", engine.Named(s.Engine))
 	if err := faults.CheckEngine(s.Engine, faults.Wipe); err != nil {
-		c.printf("not run    %s: %v\n", faults.Wipe, err)
+		c.printWrapped("not run    %s: %v\n", faults.Wipe, err)
 	}
-	c.printf("build      commit %s, %s\n", s.Commit, s.Go)
+	c.printWrapped("build      commit %s, %s\n", s.Commit, s.Go)
 	if !c.keepGoing {
 		return
 	}
@@ -222,7 +222,7 @@ func (c *command) printTotals(last *result, elapsed time.Duration) {
 		if len(seeds) > listedSeedsMax {
 			seeds = append(seeds[:listedSeedsMax], "...")
 		}
-		c.printf("failed     %s, in %s: %s\n", check, human.Count(len(s.Failures[check]), "seed"),
+		c.printWrapped("failed     %s, in %s: %s\n", check, human.Count(len(s.Failures[check]), "seed"),
 			strings.Join(seeds, " "))
 	}
 }

@@ -39,7 +39,7 @@ func (c *command) shrinkAndPrint(ctx context.Context, failed *result) error {
 	}
 	best, check, runs, began := *failed, failed.checks()[0], 0, time.Now()
 	best.plan, best.reportDir, best.twice = original, "", false
-	c.printf("\nshrinking %s for up to %.0f s; Ctrl-C stops early\n", describe(best.job), shrinkTimeMax.Seconds())
+	c.printWrapped("\nshrinking %s for up to %.0f s; Ctrl-C stops early\n", describe(best.job), shrinkTimeMax.Seconds())
 	status := func() string {
 		return fmt.Sprintf("%s shrinking: %s after %s", progress.Bar(time.Since(began).Seconds(),
 			shrinkTimeMax.Seconds()), describe(best.job), human.Count(runs, "run"))
@@ -94,7 +94,7 @@ func (c *command) shrinkAndPrint(ctx context.Context, failed *result) error {
 		}
 	}
 	if len(best.Workloads) > 0 {
-		c.printf("workloads  %s\n", strings.Join(best.Workloads, ", "))
+		c.printWrapped("workloads  %s\n", strings.Join(best.Workloads, ", "))
 	}
 	c.printf("It fails with\n")
 	c.summary.Shrunk = c.replayCommand(best.job)

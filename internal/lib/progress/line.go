@@ -64,7 +64,11 @@ func (l *Line) Show(phase, text string) {
 	// A terminal that is narrowed may reflow the line into several rows. So the cursor waits at the
 	// line's start, and ESC [ J erases the rows below. That code follows the text, because in the
 	// screen's first cell it would make tmux save the screen to its history.
-	fmt.Fprintf(l.out, "\r\x1b[K%s\x1b[J\r", truncate(human.Clean(text), terminal.Columns(l.out)))
+	//
+	// The new width may be reported late, so ESC [ ?7l turns wrapping off. The same write turns it
+	// on again, so that no signal leaves it off.
+	text = truncate(human.Clean(text), terminal.Columns(l.out))
+	fmt.Fprintf(l.out, "\r\x1b[K\x1b[?7l%s\x1b[?7h\x1b[J\r", text)
 }
 
 // truncate cuts text so that the last of the columns stays empty, since some terminals wrap as soon

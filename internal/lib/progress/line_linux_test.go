@@ -54,7 +54,7 @@ func TestTheLineFitsATerminalThatIsResized(t *testing.T) {
 		{0, strings.Repeat("x", 200), strings.Repeat("x", 77) + "…"}, // the width is unknown
 	} {
 		got := capture(c.columns, func() { l.Show(fmt.Sprint(i), c.text) })
-		require.Equal(t, "\r\x1b[K"+c.want+"\x1b[J\r", got)
+		require.Equal(t, drawn(c.want), got)
 	}
 }
 

@@ -35,6 +35,9 @@ func TestOnATerminal(t *testing.T) {
 		l.Show("load", "b")
 		l.Clear()
 		l.Clear()
-		require.Equal(t, "\r\x1b[Ka\x1b[J\r\r\x1b[Kb\x1b[J\r\r \x1b[J\r\x1b[K", out.String())
+		require.Equal(t, drawn("a")+drawn("b")+"\r \x1b[J\r\x1b[K", out.String())
 	})
 }
+
+// drawn returns what Show writes to a terminal for a text that fits.
+func drawn(text string) string { return "\r\x1b[K\x1b[?7l" + text + "\x1b[?7h\x1b[J\r" }

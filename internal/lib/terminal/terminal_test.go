@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )

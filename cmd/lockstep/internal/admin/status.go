@@ -19,6 +19,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/spf13/cobra"
 	"google.golang.org/grpc"
@@ -288,7 +289,14 @@ func (s *clusterStatus) exitError() error {
 
 // writeTable prints a table with a row for each node.
 func (s clusterStatus) writeTable(w io.Writer) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	_, err := io.WriteString(w, s.formatTable(terminal.Columns(w)))
+	return err
+}
+
+// formatTable returns the table for a terminal of that width; 0 means no limit. A table that is too
+// wide is split in two: the nodes' roles, and their data.
+func (s clusterStatus) formatTable(columns int) string {
+	t := &strings.Builder{}
 	fmt.Fprintln(t,
 		"NODE\tENDPOINT\tROLE\tREADY\tTERM\tLEADER\tCOMMIT\tAPPLIED\tLAG\tREVISION\tKEYS\tVERSION\tHISTORY\tENGINE")
 	ids := map[string]string{} // by address, from the nodes that responded, which come first
@@ -314,7 +322,33 @@ func (s clusterStatus) writeTable(w io.Writer) error {
 			n.Term, n.Leader, n.Commit, n.Applied, n.Lag, n.Revision, n.Keys, n.Version, history,
 			engine.Named(n.Engine))
 	}
-	return t.Flush()
+	if table := alignCells(t.String()); terminal.Wrap(table, columns) == table {
+		return table
+	}
+	var roles, data string
+	for row := range strings.Lines(t.String()) {
+		const commit, version = 6, 11 // indexes of cells
+		cells := strings.Split(row, "\t")
+		if len(cells) > version { // not the row of an error
+			row = strings.Join(cells[:commit], "\t") + "\t" + cells[version] + "\n"
+			data += strings.Join(slices.Concat(cells[:1], cells[commit:version], cells[version+1:]), "\t")
+		}
+		roles += row
+	}
+	table := alignCells(roles)
+	if strings.Count(data, "\n") > 1 { // a node has responded
+		table += "\n" + alignCells(data)
+	}
+	return terminal.Wrap(table, columns)
+}
+
+// alignCells aligns the tab-separated cells of rows.
+func alignCells(rows string) string {
+	var b strings.Builder
+	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	fmt.Fprint(t, rows)
+	t.Flush()
+	return b.String()
 }
 
 // writeWarnings prints the nodes that are stalled, slow or being replaced, each warning once with
@@ -362,7 +396,7 @@ func NewStatusCommand() *cobra.Command {
 
 LAG is the number of committed entries that a node has not applied yet. HISTORY is how many
 minutes of old revisions can be read: "all" if none has been compacted, and "?" if the node does
-not report it. ENGINE is the node's Raft library.
+not report it. ENGINE is the node's Raft library. A narrow terminal gets the table in two parts.
 
 Warnings below the table say why a node is not ready, and how far its snapshot has arrived. They
 also name a leader that commits nothing or is overloaded, a full disk or store, and each node that
@@ -390,7 +424,7 @@ of a wrong data directory.`,
 			if !cli.WantsJSON(c) {
 				var warnings strings.Builder
 				s.writeWarnings(&warnings)
-				fmt.Fprint(c.ErrOrStderr(), cli.AdaptHints(c, warnings.String()))
+				fmt.Fprint(terminal.NewWriter(c.ErrOrStderr()), cli.AdaptHints(c, warnings.String()))
 			}
 			return verdict
 		},

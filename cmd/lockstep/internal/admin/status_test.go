@@ -90,6 +90,27 @@ func TestAskFindsAllMembersFromOne(t *testing.T) {
 	require.Equal(t, 4, strings.Count(table.String(), "\n"))
 }
 
+func TestATableThatIsTooWideIsSplit(t *testing.T) {
+	s := clusterStatus{Nodes: []nodeStatus{
+		{
+			Node: 1, Endpoint: "10.0.0.101:9081", Role: "follower", Ready: true, Term: 12, Leader: 2, Version: "v0.1.0",
+			Commit: 123456789, Applied: 123456780, Lag: 9, Revision: 98765432, Keys: 1000000, HistoryComplete: true,
+		},
+		{Endpoint: "10.0.0.102:9081", Error: "no answer: dial tcp 10.0.0.102:9081: connect: connection refused"},
+	}}
+	require.Equal(t, `NODE  ENDPOINT         ROLE      READY  TERM  LEADER  VERSION
+1     10.0.0.101:9081  follower  true   12    2       v0.1.0
+?     10.0.0.102:9081  no answer: dial tcp 10.0.0.102:9081: connect: connection
+                       refused
+
+NODE  COMMIT     APPLIED    LAG  REVISION  KEYS     HISTORY  ENGINE
+1     123456789  123456780  9    98765432  1000000  all      etcd-raft
+`, s.formatTable(80))
+	require.Equal(t, s.formatTable(0), s.formatTable(140))
+	s.Nodes = s.Nodes[1:]
+	require.NotContains(t, s.formatTable(80), "COMMIT", "no node has responded")
+}
+
 func TestADeadNodeIsALineAtTheEnd(t *testing.T) {
 	addresses := startFakes(t, &fakeNode{status: &kvpb.StatusResponse{Node: 5, Term: 1, Leader: 5}})
 	s, err := queryEndpoints(t, closed.Address(t), addresses[0], addresses[0])

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/chaos/workload"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 )
 
 // printResult prints the verdict of a run, and then its statistics. These are longer than a screen,
@@ -20,9 +21,10 @@ import (
 func (s *settings) printResult(r *run.Result, dir string) {
 	verdict := formatVerdict(r)
 	tested := "tested: " + r.Coverage().String()
-	fmt.Fprintf(s.Out, "%s\n%s\n\n",
+	out := terminal.NewWriter(s.Out)
+	fmt.Fprintf(out, "%s\n%s\n\n",
 		strings.Join(slices.Concat([]string{verdict}, r.Failures, r.Unchecked), "\n  "), tested)
-	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
+	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
 	total := r.Load.Total
 	leases := ""
@@ -68,7 +70,12 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	s.printOperations(r)
 	s.printFaults(r)
 	s.printSlowdown(r.Slowdown())
-	fmt.Fprintf(s.Out, "\n%s\n%s\nsee %s; the same faults again: %s\n", verdict, tested, dir, r.Options.Command)
+	fmt.Fprintf(out, "\n%s\n%s\n", verdict, tested)
+	separator := " "
+	if terminal.Columns(s.Out) > 0 {
+		separator = "\n  "
+	}
+	fmt.Fprintf(s.Out, "see %s; the same faults again:%s%s\n", dir, separator, r.Options.Command)
 }
 
 // formatPeakUsage describes the highest resource usage of any node, and how many processes were
@@ -107,7 +114,7 @@ func (s *settings) printOperations(r *run.Result) {
 
 func (s *settings) printFaults(r *run.Result) {
 	fmt.Fprintln(s.Out, "\nfaults")
-	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
+	t := tabwriter.NewWriter(terminal.NewWriter(s.Out), 0, 0, 2, ' ', 0)
 	for _, l := range r.Kinds() {
 		text := ""
 		if l.Injected > 0 {

@@ -67,6 +67,7 @@ arguments and flags refuse an empty value. The manual lists the exceptions:
 	root.SetHelpCommandGroupID(about)
 	root.SetCompletionCommandGroupID(about)
 	root.AddCommand(newExitCodes())
+	wrapHelp(root)
 	cli.ApplyRules(root)
 	return root
 }

@@ -1,8 +1,13 @@
 package commands
 
 import (
+	"cmp"
+	"fmt"
+	"regexp"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
 
@@ -32,4 +37,34 @@ func DescribeFlags(flags *pflag.FlagSet) []Flag {
 // breaks matter.
 func IsPreformatted(paragraph string) bool {
 	return strings.Contains("\n"+paragraph, "\n ") || strings.Contains("\n"+paragraph, "\n\t")
+}
+
+// tableRow matches an indented line with several cells. A command's comment is not a cell.
+var tableRow = regexp.MustCompile(`(?m)^ +\S.*  [^ #]`)
+
+// wrapHelp fits the help of all commands to a terminal. Examples, and preformatted paragraphs
+// other than tables, stay as they are, because they have commands to paste.
+func wrapHelp(root *cobra.Command) {
+	const proseColumnsMax = 100
+	showUnwrapped := root.HelpFunc()
+	root.SetHelpFunc(func(c *cobra.Command, args []string) {
+		out := c.OutOrStdout()
+		columns := terminal.Columns(out)
+		if columns == 0 {
+			showUnwrapped(c, args)
+			return
+		}
+		for paragraph := range strings.SplitSeq(strings.TrimSpace(cmp.Or(c.Long, c.Short)), "\n\n") {
+			if !IsPreformatted(paragraph) {
+				paragraph = terminal.Wrap(strings.ReplaceAll(paragraph, "\n", " "), min(columns, proseColumnsMax))
+			} else if tableRow.MatchString(paragraph) {
+				paragraph = terminal.Wrap(paragraph, columns)
+			}
+			fmt.Fprint(out, paragraph, "\n\n")
+		}
+		if !c.IsAdditionalHelpTopicCommand() {
+			before, after, _ := strings.Cut(c.UsageString(), c.Example)
+			fmt.Fprint(out, terminal.Wrap(before, columns), c.Example, terminal.Wrap(after, columns))
+		}
+	})
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 )
 
 // Main runs the command line of this process, and exits.
@@ -48,7 +49,8 @@ func Run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 	// An error without text only carries an exit code. `lockstep lock` returns such an error to
 	// pass on the exit code of its child process.
 	if err != nil && err.Error() != "" {
-		fmt.Fprintf(root.ErrOrStderr(), "lockstep: %s\n", cli.AdaptHints(c, exit.OneLine(cli.TrimErrorPrefix(err).Error())))
+		text := "lockstep: " + cli.AdaptHints(c, exit.OneLine(cli.TrimErrorPrefix(err).Error()))
+		fmt.Fprintln(root.ErrOrStderr(), terminal.Wrap(text, terminal.Columns(errs)))
 	}
 	return int(exit.CodeOf(err))
 }

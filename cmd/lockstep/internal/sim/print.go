@@ -16,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -25,7 +26,7 @@ const (
 	failuresShownMax  = 2
 	seedsListedMax    = 5
 	messageLinesMax   = 2
-	messageColumnsMax = 80
+	messageColumnsMax = 78
 )
 
 // printFailure prints a failed seed: the violated check, the commands that replay and shrink it,
@@ -39,8 +40,9 @@ func (s *settings) printFailure(f fleet.Found) {
 }
 
 func printFailure(out io.Writer, what string, f fleet.Found, shrink string) {
-	fmt.Fprintf(out, "%s failed: %s\n  %s%s\n  replay: %s\n",
-		what, f.Kind, f.Message, formatFailureTime(&f.Failure), f.Replay)
+	fmt.Fprintf(terminal.NewWriter(out), "%s failed: %s\n  %s%s\n",
+		what, f.Kind, f.Message, formatFailureTime(&f.Failure))
+	fmt.Fprintf(out, "  replay: %s\n", f.Replay)
 	if shrink != "" {
 		fmt.Fprintf(out, "  shrink: %s\n", shrink)
 	}
@@ -60,14 +62,15 @@ func formatFailureTime(f *fleet.Failure) string {
 // printSummary prints the verdict of a run of many seeds, its first failures (all with --verbose),
 // and its statistics. err is the command's error.
 func (s *settings) printSummary(sum *fleet.Summary, err error) {
-	fmt.Fprintf(s.Out, "%s\n\n", s.formatVerdict(sum, err))
+	out := terminal.NewWriter(s.Out)
+	fmt.Fprintf(out, "%s\n\n", s.formatVerdict(sum, err))
 	for i, f := range sum.Failures {
 		if s.Verbose || i < failuresShownMax {
 			s.printFailure(f)
 		}
 	}
 	wall := max(sum.Wall.Seconds(), 1e-9)
-	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
+	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
 	row("seeds", "%s, from %d on, profile %s, %s, engine %s",
 		human.Thousands(sum.Seeds), sum.From, sum.Profile, human.Count(sum.Workers, "worker"), engine.Linked())
@@ -98,7 +101,7 @@ func (s *settings) printSummary(sum *fleet.Summary, err error) {
 	row("twice", "%s ran in two processes each, to compare", human.Count(sum.Twice, "seed"))
 	row("slowest", "seed %d, %.2f s", sum.Slowest, sum.SlowestTime.Seconds())
 	t.Flush()
-	printTables(s.Out, sum)
+	printTables(out, sum)
 }
 
 // formatFailedSeeds lists the first seeds that failed.
@@ -179,9 +182,10 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	what := s.runLabel()
 	for _, f := range sum.Failures {
 		printFailure(out, what, f, s.shrinkCommand(s.Seed))
-		printRelated(out, f.Dir)
+		printRelated(terminal.NewWriter(out), f.Dir)
 		return
 	}
+	out = terminal.NewWriter(out)
 	verdict := "passed"
 	switch {
 	case sum.Interrupted:
@@ -242,7 +246,7 @@ func printBackgroundFaults(out io.Writer, indent string, p *plan.Plan) {
 // and operations in this version or profile. The note says that the plan of the failed run was not
 // overwritten, and how to run it.
 func (s *settings) printPreservedPlan() {
-	out := s.resultOutput()
+	out := terminal.NewWriter(s.resultOutput())
 	kept := filepath.Join(s.Dir, s.runDirName(), fleet.PlanName)
 	fmt.Fprintf(out,
 		"  seed %d failed with a different plan, in another version or profile; run that plan with `%s`\n",
@@ -253,7 +257,7 @@ func (s *settings) printPreservedPlan() {
 // than `before`, the saved run with the same faults and operations. The parameter `hash` is the
 // hash of this run's trace.
 func (s *settings) printComparisonWithSaved(before *fleet.Kept, hash uint64) {
-	out := s.resultOutput()
+	out := terminal.NewWriter(s.resultOutput())
 	same := before.TraceHash == fleet.Hash(hash)
 	switch now := buildVersion(); {
 	case before.Version != now && same:

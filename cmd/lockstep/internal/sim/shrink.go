@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/shrink"
@@ -142,7 +143,8 @@ const faultsShownMax = 20
 
 func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir string) {
 	from, to := measurePlan(a.plan), measurePlan(r.Plan)
-	fmt.Fprintf(a.Out, "shrunk to %s\n\n", to)
+	out := terminal.NewWriter(a.Out)
+	fmt.Fprintf(out, "shrunk to %s\n\n", to)
 	a.printOriginalFailure(&r.First)
 	t := tabwriter.NewWriter(a.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	row := func(name string, before, after any) { fmt.Fprintf(t, "%s\t%v\t%v\t\n", name, before, after) }
@@ -158,12 +160,12 @@ func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir
 	row("spares", from.Spares, to.Spares)
 	row("safety phase", a.plan.Safety, r.Plan.Safety)
 	t.Flush()
-	fmt.Fprintf(a.Out, "\nthe table counts the plan's operations; %s\n", addedOperations)
+	fmt.Fprintf(out, "\nthe table counts the plan's operations; %s\n", addedOperations)
 	if lines := faultLines(r.Plan); len(lines) <= faultsShownMax {
-		fmt.Fprintf(a.Out, "\n%s\n", strings.Join(lines, "\n"))
+		fmt.Fprintf(out, "\n%s\n", strings.Join(lines, "\n"))
 	}
 	printBackgroundFaults(a.Out, "", r.Plan)
-	fmt.Fprintf(a.Out, "\nthe shrunk plan fails: %s\n  %s%s\n\n",
+	fmt.Fprintf(out, "\nthe shrunk plan fails: %s\n  %s%s\n\n",
 		r.Report.Failure.Kind, r.Report.Failure.Message, formatFailureTime(r.Report.Failure))
 	fmt.Fprintf(a.Out, "shrunk in %.1f s and %s", took.Seconds(), formatTries(r.Tries))
 	if !r.Minimal {

@@ -51,7 +51,7 @@ To reach their HTTP ports by a name other than localhost, set LOCKSTEP_SERVER_AL
 		RunE: func(c *cobra.Command, _ []string) error {
 			ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
 			defer stop()
-			o.Terminal = cli.IsTerminal(c.OutOrStdout())
+			o.Stdout = c.OutOrStdout()
 			if out, _ := cli.QueueOutput(c); cli.WantsJSON(c) {
 				out.SetDroppedFormat(formatDroppedEvent)
 			}

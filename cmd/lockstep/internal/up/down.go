@@ -71,7 +71,7 @@ func stopCluster(ctx context.Context, dir string) (pid int, err error) {
 		}
 		select {
 		case <-ctx.Done():
-			return pid, exit.New(exit.Failure, fmt.Sprintf("look at it, or end it with kill -9 %d", pid),
+			return pid, exit.New(exit.Failure, fmt.Sprintf("look at it, or end it with `kill -9 %d`", pid),
 				"process %d has not stopped in time", pid)
 		case <-tick.C:
 		}

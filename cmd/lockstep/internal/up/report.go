@@ -16,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 )
 
 // reporter prints the state of the cluster and its events, as text or as JSON.
@@ -68,6 +69,7 @@ func (r *jsonReporter) printLine(v any) {
 // textReporter prints human-readable text.
 type textReporter struct {
 	out      io.Writer
+	stdout   io.Writer // see options.Stdout
 	restart  bool
 	command  string // the name by which the user invoked this program
 	terminal bool   // out is a terminal, which gets a narrower table and relative paths
@@ -83,7 +85,7 @@ func (r *textReporter) printWaiting(forWhom []string) {
 	who := strings.Join(forWhom, ", ")
 	if who != r.waitingFor {
 		r.endDots()
-		fmt.Fprintf(r.out, "waiting for %s ", who)
+		fmt.Fprint(r.out, r.wrap("waiting for "+who), " ")
 		r.waitingFor, r.dots = who, true
 	}
 	fmt.Fprint(r.out, ".")
@@ -102,7 +104,11 @@ func (r *textReporter) printEvent(e event) {
 	if e.Kind == eventLost || e.Kind == eventReplaced {
 		r.hasLostNode = e.Kind == eventLost
 	}
-	fmt.Fprintf(r.out, "%s  %s\n", e.Time.Format("15:04:05"), e.describe())
+	fmt.Fprintln(r.out, r.wrap(e.Time.Format("15:04:05")+"  "+e.describe()))
+}
+
+func (r *textReporter) wrap(text string) string {
+	return terminal.Wrap(text, terminal.Columns(r.stdout))
 }
 
 func (e event) describe() string {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 )
 
 const (
@@ -31,9 +32,9 @@ type options struct {
 	Dir       string
 	NoRestart bool
 	JSON      bool
-	Binary    string // the executable that runs the nodes
-	Command   string // the name by which the user invoked this program
-	Terminal  bool   // Out is a terminal
+	Binary    string    // the executable that runs the nodes
+	Command   string    // the name by which the user invoked this program
+	Stdout    io.Writer // the stream to which Out leads, for its width; may be nil
 	Out, Err  io.Writer
 }
 
@@ -141,7 +142,8 @@ func newSupervisor(o options, d directory, p clusterPlan) *supervisor {
 	for _, n := range p.Nodes {
 		s.data[n.ID] = &dataState{raftID: n.raftID()}
 	}
-	s.reporter = &textReporter{out: o.Out, restart: !o.NoRestart, command: o.Command, terminal: o.Terminal}
+	s.reporter = &textReporter{out: o.Out, restart: !o.NoRestart, command: o.Command, stdout: o.Stdout,
+		terminal: terminal.Columns(o.Stdout) > 0}
 	if o.JSON {
 		s.reporter = &jsonReporter{out: o.Out}
 	}
