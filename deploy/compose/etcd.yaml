@@ -4,6 +4,9 @@
 #
 # A member's client URL has the port on which it listens and the host of its gRPC address, which is
 # 127.0.0.1. So each node listens on the port under which it is published.
+#
+# Clients in other containers can't reach those URLs. For them, add etcd=lockstep-1:2379,
+# etcd=lockstep-2:2380 and etcd=lockstep-3:2381 to the three entries of LOCKSTEP_PEERS.
 
 services:
   lockstep-1:

@@ -6,12 +6,8 @@ groups:
   - name: lockstep
     rules:
       # Prometheus can't scrape a node. Run `lockstep status`: if the node responds, only its admin
-      # address is unreachable.
-      #
-      # Otherwise, read the end of the node's log, remove the cause, and start the node. Exit code
-      # 64 means a wrong setting. Exit code 65 means a lost, damaged or wrong data directory: see
-      # [Replace a node](docs/replace-a-node.md), unless the log reports [an interrupted
-      # restore](docs/backup.md#an-interrupted-restore).
+      # address is unreachable. Otherwise, find out [why the node has
+      # exited](docs/deployment.md#when-the-node-exits), remove the cause, and start the node.
       - alert: LockstepNodeDown
         expr: up{job=~"lockstep.*"} == 0
         for: 1m
@@ -21,12 +17,12 @@ groups:
           description: Its process has ended, or Prometheus can't reach its admin address. The cluster serves as long as a majority is up.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodedown
 
-      # The leader does not hear from a member, so the cluster may tolerate one failure less. Run
-      # `lockstep status`. If the node responds, the leader can't reach its peer address, or one
-      # refuses the other; their logs give the reason.
+      # The leader does not hear from a member. Run `lockstep status`. If the node responds, the
+      # leader can't reach its peer address, or one of the two refuses the connection; their logs
+      # give the reason.
       #
-      # Otherwise, start the node. In Kubernetes, `kubectl describe pod` shows why a pod is Pending.
-      # If its machine or disk is lost, [replace the node](docs/replace-a-node.md).
+      # Otherwise, start the node. If its machine or disk is lost, [replace the
+      # node](docs/replace-a-node.md).
       - alert: LockstepMemberAbsent
         # The leader's view also covers a member for which Prometheus has no target. Raft clears
         # peer_active once in each election timeout, and every scrape may fall on that moment, so
@@ -41,16 +37,15 @@ groups:
           description: The leader has not heard from it for 5 minutes, so the cluster may tolerate one failure less. Start the node, replace it, or remove the member.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepmemberabsent
 
-      # A node runs but does not serve, although the cluster has a leader. The cluster may tolerate
-      # one failure less. `lockstep status` gives the reason:
+      # A node runs but does not serve, although the cluster has a leader. `lockstep status` gives
+      # the reason:
       #
       # - `no leader known`: the node can't reach the others, or they refuse it; its log says which.
       #   A new node waits for [`lockstep member add`](docs/members.md).
       # - `receiving a snapshot`, `loading a snapshot`, `reading its log`, `replaying the log`,
-      #   `catching up`: wait while the node makes progress. If one snapshot follows another, see
-      #   [A follower does not catch up](#a-follower-does-not-catch-up).
-      # - `can't forward writes`, `waiting for the leader`, `waiting for a majority`: see
-      #   [Writes fail although all nodes run](#writes-fail-although-all-nodes-run).
+      #   `catching up`: wait while the node [makes progress](#a-follower-does-not-catch-up).
+      # - `can't forward writes`, `waiting for the leader`, `waiting for a majority`: see [Writes
+      #   fail although all nodes run](#writes-fail-although-all-nodes-run).
       # - `a write to its disk has not returned`: see [LockstepDiskHangs](#lockstepdiskhangs).
       - alert: LockstepNodeNotReady
         # The average also covers a node that is ready now and then. A node that is down, one that
@@ -67,16 +62,17 @@ groups:
           description: It has hardly served for 5 minutes, so the cluster may tolerate one failure less. lockstep status gives the reason.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodenotready
 
-      # No node reports that it leads, so the cluster serves only stale reads. The alert also fires
-      # for an hour after you delete a cluster.
+      # No node reports that it leads, so the cluster serves only stale reads.
       #
-      # 1. Run `lockstep status`. If it shows a leader, only Prometheus can't reach that node.
+      # 1. Run `lockstep status`. If it shows a leader, the cluster works, but Prometheus can't
+      #    reach the leader.
       # 2. Start the nodes that don't respond, until a majority of the voters runs.
       # 3. If they elect no leader, search their logs for `refused` and `peer not reachable`, and
       #    check the firewalls for the peer port.
       # 4. If you can't start a majority, see [A lost majority](docs/recovery.md#a-lost-majority).
       - alert: LockstepNoLeader
         # A node that cannot be scraped has no metrics. Only Prometheus' own series `up` remains.
+        # Its range keeps the alert firing for an hour after a cluster is deleted.
         expr: >-
           (sum by (namespace, job) (lockstep_raft_is_leader)
           or 0 * count by (namespace, job) (last_over_time(up{job=~"lockstep.*"}[1h]))) == 0
@@ -127,10 +123,8 @@ groups:
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepleaderchanges
 
       # A follower is more than 5,000 log entries behind the leader. If it is down, start it.
-      # Otherwise, compare its disk and network with those of the other nodes.
-      #
-      # The node catches up by itself, if necessary from a snapshot. If it gets one after another,
-      # see [A follower does not catch up](#a-follower-does-not-catch-up).
+      # Otherwise, compare its disk and network with those of the other nodes, and see [A follower
+      # does not catch up](#a-follower-does-not-catch-up).
       - alert: LockstepFollowerLags
         expr: max by (namespace, job, peer) (lockstep_raft_peer_lag_entries) > 5000
         for: 2m
@@ -151,12 +145,10 @@ groups:
           description: Every write waits for the syncs of a majority.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepslowsync
 
-      # A write or sync of a node's log has not returned for 5 s. If the node was the leader, it has
-      # transferred its leadership.
-      #
-      # Read the kernel's log, and repair the volume; the node then continues by itself. If the disk
-      # stays stuck, stop the node, give it another disk, and [replace it](docs/replace-a-node.md).
-      # The process may be unable to exit until the kernel gives up on the disk.
+      # A write or sync of a node's log has not returned for 5 s. Read the kernel's log, and repair
+      # the volume; the node then continues by itself. If the disk stays stuck, stop the node, give
+      # it another disk, and [replace the node](docs/replace-a-node.md). The process may be unable
+      # to exit until the kernel gives up on the disk.
       - alert: LockstepDiskHangs
         expr: lockstep_log_append_age_seconds > 5
         labels: {severity: critical}
@@ -166,16 +158,15 @@ groups:
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdiskhangs
 
       # One node is clearly slower than the others. The cluster moves leadership away from it and
-      # the Go client avoids it, but other clients that use it are slow. `lockstep status` shows the
-      # measured times, and the label `cause` says where to look:
+      # the Go client avoids it, but other clients that use it are slow. The alert's label `cause`
+      # says where to look:
       #
       # - `disk`: a failing or shared disk, or a volume that has used up its IOPS.
       # - `cpu`: a CPU limit, other busy processes, swapping, or pauses of the virtual machine.
       # - `link`: packet loss, a saturated interface, or a longer route.
       #
-      # A voter that is far from all others counts as slow, and the cluster undoes a `lockstep
-      # transfer-leader` to it. If it must lead, set `raft.avoid-slow-nodes: false` on all nodes.
-      # After a transfer that did not help, the cluster waits 30 minutes before the next one.
+      # A node that is far from all others also counts as slow. If such a node must lead, set
+      # `raft.avoid-slow-nodes: false` on all nodes.
       - alert: LockstepSlowNode
         expr: max by (namespace, job, member, cause) (lockstep_member_slow) == 1
         for: 2m
@@ -187,10 +178,7 @@ groups:
 
       # The [replacement](docs/replace-a-node.md) of a node has not finished. `lockstep status`
       # shows its state. If the cluster waits for the node, start the node and read its log. If the
-      # node is receiving a snapshot or catching up, check its network link and its disk.
-      #
-      # If the node was [moved](docs/members.md#move-a-node) while the present leader was down, that
-      # leader may know only the old address: run `lockstep transfer-leader`.
+      # node is catching up, check its network link and its disk.
       - alert: LockstepReplacementStuck
         expr: max by (namespace, job, member) (lockstep_member_replacement) == 1
         for: 15m
@@ -200,9 +188,9 @@ groups:
           description: Until it does, the cluster tolerates one failure less. lockstep status shows its state.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepreplacementstuck
 
-      # A node runs but can't use its data directory, and the cluster has not begun to replace it.
-      # `lockstep status` and the node's log give the reason and the remedy; see [Automatic
-      # replacement](docs/replace-a-node.md#automatic-replacement).
+      # A node runs but can't use its data directory, and the cluster has not begun to [replace
+      # it](docs/replace-a-node.md#automatic-replacement). `lockstep status` and the node's log give
+      # the reason and the remedy.
       - alert: LockstepNodeAwaitsReplacement
         expr: lockstep_awaiting_replacement == 1
         for: 2m
@@ -216,10 +204,10 @@ groups:
       # by reason":
       #
       # - `no_leader`, `outcome_unknown`, `deadline`: see [LockstepNoLeader](#lockstepnoleader),
-      #   [LockstepLeaderChanges](#lockstepleaderchanges), and
-      #   [Writes fail although all nodes run](#writes-fail-although-all-nodes-run).
-      # - `overloaded`: send fewer requests at once, or give the nodes more CPUs, more memory, or
-      #   faster disks and links. See [Overload](docs/limits.md#overload).
+      #   [LockstepLeaderChanges](#lockstepleaderchanges) and
+      #   [LockstepCommitsStall](#lockstepcommitsstall).
+      # - `overloaded`: send fewer requests at once, or give the nodes more resources. See
+      #   [Overload](docs/limits.md#overload).
       # - `data_full`: see [LockstepDataNearLimit](#lockstepdatanearlimit).
       # - `disk_full`: see [LockstepDiskFull](#lockstepdiskfull).
       # - `leases_full`: see [LockstepLeasesNearLimit](#lockstepleasesnearlimit).
@@ -248,9 +236,9 @@ groups:
           description: Below the reserve (storage.disk-reserve) writes are refused.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdisknearlyfull
 
-      # A node's free disk space is below its reserve, and the node exits when none is left. If it
-      # leads, it transfers its leadership, provided that a majority has room. Otherwise it refuses
-      # puts; reads and deletes still work.
+      # A node's free disk space is below `storage.disk-reserve`. While that node leads, the cluster
+      # refuses puts, but serves reads and deletes. The node transfers its leadership if a majority
+      # has room. A leader or follower with no space left exits.
       #
       # Enlarge the volume, or delete other programs' files. **Never delete files in the data
       # directory**, except those in `replaced/` that you no longer need. As a last resort, delete
@@ -276,12 +264,12 @@ groups:
           description: At the limit (kv.data-bytes-max) puts are refused. Delete keys, or give every node more memory and a higher limit.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdatanearlimit
 
-      # Clients ask for revisions that have left the [history](docs/concepts.md#history), and must
-      # start again. A program holds a revision for too long, or lists keys too slowly. Let it list
-      # fewer keys, or keep a longer history.
+      # Clients ask for revisions that have left the store's [history](docs/concepts.md#history),
+      # because they hold a revision for too long or list keys too slowly. Let them list fewer keys,
+      # or keep a longer history with `lockstep kv limits`.
       #
-      # If `lockstep_kv_history_bytes` is at its limit, give the nodes more memory, or raise
-      # `--history-spare-bytes` with `lockstep kv limits`. Otherwise, raise `--history-time`.
+      # If `lockstep_kv_history_bytes` is at its limit, raise `--history-spare-bytes`, or give the
+      # nodes more memory. Otherwise, raise `--history-time`.
       - alert: LockstepHistoryTooShort
         expr: sum by (namespace, job) (rate(lockstep_request_failures_total{reason="compacted"}[5m])) > 0.1
         for: 10m
@@ -291,9 +279,9 @@ groups:
           description: Slow lists and clients that come back late begin again. The history (lockstep kv limits) is too short for them.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstephistorytooshort
 
-      # A client's watch is behind by more than half of the history. If it does not catch up, the
-      # watch ends as `compacted`. Let that program do less work for each change, or watch fewer
-      # keys. A [longer history](#lockstephistorytooshort) helps if it falls behind only in bursts.
+      # A client's watch is behind by more than half of the store's history. If it does not catch
+      # up, the watch ends as `compacted`. Let that client do less work for each change, or watch
+      # fewer keys.
       - alert: LockstepWatcherLags
         expr: lockstep_watch_lag_revisions / clamp_min(lockstep_kv_revision - lockstep_kv_oldest_revision, 1000) > 0.5
         for: 2m
@@ -304,10 +292,9 @@ groups:
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepwatcherlags
 
       # The cluster has more than 85% of the leases that it allows. At the limit it refuses new
-      # leases, and therefore new locks.
-      #
-      # The keys in `lockstep lease list` show which program creates them. Let it reuse or revoke
-      # its leases, or raise `--leases-max` with `lockstep kv limits`.
+      # leases and locks. `lockstep lease list` shows the leases' keys, from which you can tell the
+      # program that creates them. Let that program reuse or revoke its leases, or raise
+      # `--leases-max` with `lockstep kv limits`.
       - alert: LockstepLeasesNearLimit
         expr: max by (namespace, job) (lockstep_kv_leases / clamp_min(lockstep_kv_leases_limit, 1)) > 0.85
         for: 5m
@@ -318,7 +305,7 @@ groups:
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepleasesnearlimit
 
       # The cluster remembers more than 85% of the [request keys](docs/concepts.md#retries) that it
-      # allows. At the limit, it refuses writes with a new one until old ones expire. Raise
+      # allows. At the limit, it refuses writes that have a new request key. Raise
       # `--request-keys-max` or lower `--request-key-time` with `lockstep kv limits`, or let the
       # busiest programs use sessions.
       - alert: LockstepRequestKeysNearLimit
@@ -345,8 +332,8 @@ groups:
       # by more than 1%, so a read may miss the newest writes.
       #
       # Stop all nodes, turn off `raft.lease-reads` on each, and start them again. Then synchronize
-      # the clocks, and look for virtual machines that get suspended. A short suspension does not
-      # trigger this alert, but the node logs `the machine was suspended`.
+      # the clocks, and search the logs for `the machine was suspended`. A short suspension does not
+      # trigger this alert.
       - alert: LockstepClockDrift
         expr: abs(lockstep_peer_clock_drift_ratio) * on (job, instance) group_left () lockstep_raft_lease_reads > 0.01
         for: 5m
@@ -356,9 +343,9 @@ groups:
           description: Lease reads trust that clocks run alike. Beyond raft.lease-drift a read may miss the newest write.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepclockdrift
 
-      # A node's certificate or its CA expires in less than 14 days. After that, peers and clients
-      # refuse the node, and it can't start. The node's log names the certificate. [Install a new
-      # one](docs/tls.md); the node needs no restart.
+      # A node's certificate or its CA expires in less than 14 days; the node's log says which.
+      # After that, peers and clients refuse the node. [Renew the
+      # certificate](docs/tls.md#renew-certificates).
       - alert: LockstepCertificateExpires
         expr: (lockstep_tls_certificate_expiry_timestamp_seconds - time()) / 86400 < 14 and lockstep_tls_certificate_expiry_timestamp_seconds > 0
         for: 5m

@@ -72,9 +72,10 @@ func TestEtcdPortIsScrapedInItsOwnJob(t *testing.T) {
 	require.Empty(t, plain.Scheme)
 	require.Nil(t, plain.TLSConfig)
 
-	page, err := os.ReadFile("../../docs/deployment-kubernetes.md")
+	defaults, err := os.ReadFile("../helm/lockstep/values.yaml")
 	require.NoError(t, err)
-	documented := regexp.MustCompile(`(?m)^    etcd: .*\n(    .*\n)+`).Find(page)
+	comment := regexp.MustCompile(`(?m)^  #   etcd: .*\n(  #   .*\n)+`).Find(defaults)
+	documented := regexp.MustCompile(`(?m)^  #`).ReplaceAll(comment, []byte(" "))
 	secured := endpoint(string(documented) + "    settings: {tls.certificate: /secrets/certificates/tls.crt}")
 	scheme, err := json.Marshal(secured.Scheme)
 	require.NoError(t, err)

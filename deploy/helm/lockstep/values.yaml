@@ -73,7 +73,19 @@ serviceMonitor:
   enabled: false
   interval: 15s
   labels: {} # the labels by which your Prometheus selects these objects
-  # Also scrape etcd's port, as the job etcd-RELEASE, for etcd's own alerts and dashboard.
+  # Also scrape etcd's port, as the job etcd-RELEASE, for etcd's own alerts and dashboard. With TLS,
+  # these values take a client certificate from the secret prometheus-client in the release's namespace:
+  #
+  #   etcd: {enabled: true}
+  #   serviceMonitor:
+  #     enabled: true
+  #     etcd:
+  #       enabled: true
+  #       tlsConfig:
+  #         serverName: lockstep.lockstep.svc
+  #         ca: {secret: {name: prometheus-client, key: ca.crt}}
+  #         cert: {secret: {name: prometheus-client, key: tls.crt}}
+  #         keySecret: {name: prometheus-client, key: tls.key}
   etcd:
     enabled: false
     tlsConfig: {} # of the ServiceMonitor's endpoint; required if the nodes use TLS

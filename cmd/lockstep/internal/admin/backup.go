@@ -42,7 +42,9 @@ what may be missing. It needs as much memory as the node.
 
 FILE appears only when it is complete and its checksums are verified. An existing file is never
 overwritten. If FILE is -, the backup goes to stdout and the report to stderr. A backup to stdout,
-a pipe or a device is complete only if the command exits with code 0.`,
+a pipe or a device is complete only if the command exits with code 0. It fails if its reader pauses
+for longer than the node's server.body-timeout, for example to ask for a password. A backup to a
+file that is killed leaves a temporary file whose name ends in .lockstep-part.`,
 		Example: `  lockstep backup monday.lockstep
   lockstep backup - | gzip > monday.lockstep.gz
   lockstep backup last.lockstep --endpoint 10.0.0.2:9081 --stale

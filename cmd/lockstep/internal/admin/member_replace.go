@@ -38,6 +38,9 @@ The command marks the member as lost. When the node starts, it moves its old fil
 its data directory, copies the data from the leader, and votes again. The command shows the
 progress until then. If you interrupt it, the replacement continues. It is safe to repeat.
 
+If the node has moved while the present leader was down, that leader may know only the node's old
+address, and keep waiting for it. In that case, run "lockstep transfer-leader".
+
 The command needs the admin role, and a majority of the voters without this node. It raises the
 cluster's format version to 4, after which a build that lacks that version can't run in it.
 
