@@ -168,6 +168,21 @@ func TestWhatIsNeededIsLeft(t *testing.T) {
 	})
 }
 
+func TestOperationsOfSeveralKeysBecomePlain(t *testing.T) {
+	p, err := plan.Draw(1, "quiet")
+	require.NoError(t, err)
+	p.Operations = []plan.Operation{
+		{Client: 1, Do: plan.Txn, Key: "k2", Number: 1}, {Client: 1, Do: plan.Clear, Key: "k2", Number: 2},
+		{Client: 1, Do: plan.List, Number: 3}, {Client: 1, Do: plan.Pages, Node: 1, Number: 4},
+	}
+	hasAll := func(p *plan.Plan) bool { return len(p.Operations) == 4 }
+	r, err := Shrink(t.Context(), p, fake(1, failing(hasAll)), Options{})
+	require.NoError(t, err)
+	for i, want := range []plan.Action{plan.Put, plan.Delete, plan.Get, plan.Get} {
+		require.Equal(t, plan.Operation{Client: 1, Do: want, Key: "k1", Number: i + 1}, r.Plan.Operations[i])
+	}
+}
+
 // A twin runs on a spare. The usual seeds of TestWhatIsNeededIsLeft draw no bug that needs one.
 func TestATwinKeepsItsSpare(t *testing.T) {
 	n := &bugTrigger{faults: map[plan.Kind]int{plan.Twin: 1}}

@@ -245,12 +245,12 @@ func truncateToMillis(v int64) plan.Duration {
 func (s *shrinker) simplifyOperations() {
 	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) {
 		for i := range p.Operations {
-			p.Operations[i] = withoutCondition(withFirstKey(p.Operations[i]))
+			p.Operations[i] = withPlainAction(withFirstKey(p.Operations[i]))
 		}
 	}))
 	s.simplify(func(p *plan.Plan) int { return len(p.Operations) }, func(p *plan.Plan, i int) (all []*plan.Plan) {
 		o := p.Operations[i]
-		simpler := []plan.Operation{withFirstKey(o), withoutCondition(o)}
+		simpler := []plan.Operation{withFirstKey(o), withPlainAction(o)}
 		for _, o := range append(simpler, withoutOptionalFields(o, "key", "node")...) {
 			all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Operations[i] = o }))
 		}
@@ -270,14 +270,16 @@ func withFirstKey(o plan.Operation) plan.Operation {
 	return o
 }
 
-// withoutCondition returns the operation without its condition and without a fixed node to read
-// from.
-func withoutCondition(o plan.Operation) plan.Operation {
+// withPlainAction returns the operation as a put, delete or get of one key, without a condition and
+// without a fixed node to read from.
+func withPlainAction(o plan.Operation) plan.Operation {
 	switch o.Do {
-	case plan.Swap, plan.PutAbsent, plan.PutPresent:
+	case plan.Swap, plan.PutAbsent, plan.PutPresent, plan.Txn:
 		o.Do = plan.Put
-	case plan.DeleteSwap:
+	case plan.DeleteSwap, plan.Clear:
 		o.Do = plan.Delete
+	case plan.List, plan.Pages:
+		o.Do, o.Node, o.Key = plan.Get, 0, "k1"
 	case plan.GetFollower, plan.GetStale:
 		o.Do, o.Node = plan.Get, 0
 	}
