@@ -24,6 +24,15 @@ func (l *contractChecker) describeCall(i int32) string {
 // 12".
 func (l *contractChecker) describeResult(i int32) string {
 	o := &l.Operations[i]
+	if o.Revision == 0 || o.Outcome == history.Unknown {
+		return l.describeOutcome(i)
+	}
+	return fmt.Sprintf("%s at revision %d", l.describeOutcome(i), o.Revision)
+}
+
+// describeOutcome is describeResult without the revision of the store.
+func (l *contractChecker) describeOutcome(i int32) string {
+	o := &l.Operations[i]
 	s := l.describeCall(i)
 	switch {
 	case o.Outcome == history.ConditionFailed:
@@ -42,9 +51,6 @@ func (l *contractChecker) describeResult(i int32) string {
 		s += fmt.Sprintf(" returned %s (revision %d)", o.Observed, o.KeyRevision)
 	default:
 		s += fmt.Sprintf(" returned %s", o.Observed)
-	}
-	if o.Revision != 0 {
-		s += fmt.Sprintf(" at revision %d", o.Revision)
 	}
 	return s
 }
@@ -267,8 +273,11 @@ func (t *keyHistory) hasUnknownWrites() bool {
 }
 
 func (l *contractChecker) describeMissedWrite(i int32, p version) string {
-	return fmt.Sprintf("%s, which misses %s, done before %s asked",
-		l.describeResult(i), l.describeVersion(p), l.clientName(i))
+	result := l.describeResult(i)
+	if o := &l.Operations[i]; o.Kind == history.Get && o.KeyRevision == o.Revision {
+		result = l.describeOutcome(i) // which names that revision already
+	}
+	return fmt.Sprintf("%s, which misses %s, done before %s asked", result, l.describeVersion(p), l.clientName(i))
 }
 
 func (l *contractChecker) describeBackwards(i, before int32) string {

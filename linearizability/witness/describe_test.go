@@ -103,6 +103,9 @@ func TestContractSentences(t *testing.T) {
 		{"stale at its revision", contract().add(2, put("v7", 9)).add(1, put("v8", 11)).add(3, get("v7", 9, 10)),
 			verdict.StaleRead, []int32{1, 2}, "get k1 by client 3 returned v7 (revision 9) at revision 10, " +
 				"which misses client 1's put of v8 (revision 11), done before client 3 asked"},
+		{"stale at the revision of its value", contract().add(2, put("v7", 9)).add(1, put("v8", 11)).add(3, get("v7", 9, 9)),
+			verdict.StaleRead, []int32{1, 2}, "get k1 by client 3 returned v7 (revision 9), " +
+				"which misses client 1's put of v8 (revision 11), done before client 3 asked"},
 		{"stale among reads of an unknown write",
 			contract().add(2, put("v7", 9)).add(1, lost(put("v8", 0))).add(3, get("v8", 11, 11)).add(4,
 				get("v7", 9, 12)), verdict.StaleRead, []int32{1, 2, 3},

@@ -74,9 +74,12 @@ func viewOf(in *Input, r *record) view {
 		Replay: clean(in.Replay), Report: r.Report, Facts: factsOf(in, r),
 	}
 	if f := r.Failure; f != nil {
-		v.Standing, v.Word, v.Message, v.At = page.Bad, f.Kind, f.Message, seconds(f.At)
-		if f.Kind == userCheck {
+		v.Standing, v.Word, v.Message, v.At = page.Bad, f.Kind, f.Message, "at "+seconds(f.At)
+		switch f.Kind {
+		case userCheck:
 			v.Word = "your test"
+		case linearizabilityCheck: // it runs at the end, so its time is not that of an operation
+			v.Message, v.At = v.Message+".", "Found "+v.At
 		}
 	}
 	if in.Failure == nil && in.Verdict != nil && in.Verdict.Verdict == verdict.Violation {

@@ -2,6 +2,7 @@
 
 const OVERVIEW = 46, AXIS = 20, PROBES = 14;
 const PIN = 7; // the radius of an operation's number in a contradiction
+const PINNED_LABEL = 80; // such an operation has its label next to its bar, if that has less room
 
 class Painter {
   constructor(view) {
@@ -367,7 +368,9 @@ class Painter {
     g.globalAlpha = passes ? 1 : .18;
     if (!isFull && o.outcome !== "unknown" && b - a >= 4) this.outline(g, a, b, top, high, colour, o.outcome === "refused" ? [2, 2] : [4, 2.5]);
     const left = Math.max(a + (o.pins.length ? PIN + 2 : 3), v.gutter() + 3); // after the number, and in view
-    if (b - left > 11 && high > 8) this.inside(g, callOf(o) + (o.call || o.outcome !== "done" ? " → " + resultOf(o) : ""), left, top + high - 2, b - left - 1, isFull ? paint["write-ink"] : paint.ink, "10px " + paint.mono);
+    const label = () => callOf(o) + (o.call || o.outcome !== "done" ? " → " + resultOf(o) : "");
+    if (o.pins.length && b - left < PINNED_LABEL) this.inside(g, label(), Math.max(b, a + PIN) + 5, top + high - 2, 160, paint.bad, "700 11px " + paint.mono);
+    else if (b - left > 11 && high > 8) this.inside(g, label(), left, top + high - 2, b - left - 1, isFull ? paint["write-ink"] : paint.ink, "10px " + paint.mono);
     g.globalAlpha = 1;
     this.hits.push({x0: a - 1, x1: b + 1, y0: top, y1: top + high, i: o.invoke, operation: o});
     if (o.pins.length) this.pin(g, o, a, top + high / 2);
