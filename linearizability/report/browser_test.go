@@ -321,7 +321,7 @@ func pagePlaces(t *testing.T, b tab) {
 	b.Frame(`document.querySelector(".inview summary").click()`)
 	page := b.Text(
 		`document.body.innerText + [...document.querySelectorAll("[aria-label]")].map(n => n.getAttribute("aria-label")).join() + [...document.querySelectorAll("svg text")].map(n => n.textContent).join()`)
-	require.NotRegexp(t, `\d (ns|µs|ms|s)\b`, strings.ReplaceAll(page, "not measured", ""))
+	require.NotRegexp(t, `\d (ns|µs|ms|s)\b`, page)
 	require.Contains(t, b.Text(`document.querySelector("#details").innerText`), "#2")
 	require.Contains(t, b.Text(`document.querySelector("#details").innerText`), "1 place")
 	require.Contains(t, b.Text(status), "#2 to #7: 3 of 3 operations in view")

@@ -42,6 +42,23 @@ func embedded(t require.TestingT, page string) (r pageData) {
 	return r
 }
 
+func TestThePageOfAFailedRunShowsNoPass(t *testing.T) {
+	for _, name := range []string{"linearizable", "undecided", "refused"} {
+		c := verdicts()[name]
+		c.RunFailure, c.RunPage = "n1 <lost> an entry", "timeline.html"
+		page := htmlOf(t, c)
+		for _, want := range []string{
+			`class="verdict" data-standing="bad"`, " failed</h1>", "n1 &lt;lost&gt; an entry", "shows no violation",
+			`href="timeline.html"`,
+		} {
+			has(t, page, want)
+		}
+	}
+	c := example()
+	c.RunFailure = "the history is not linearizable"
+	has(t, htmlOf(t, c), ">Violation</h1>")
+}
+
 func TestPageSaysWhy(t *testing.T) {
 	page := htmlOf(t, example())
 	for _, want := range []string{
@@ -432,7 +449,7 @@ func value(t require.TestingT, text string) float64 {
 
 func TestTexts(t *testing.T) {
 	for nanoseconds, want := range map[int64]string{
-		0: "not measured", 812: "812 ns", 12_345: "12.3 µs", 999_600: "1 ms", 2_000_000_000: "2 s",
+		812: "812 ns", 12_345: "12.3 µs", 999_600: "1 ms", 2_000_000_000: "2 s",
 		59_990_000_000: "60 s", 250_000_000_000: "4 min 10 s",
 	} {
 		require.Equal(t, want, formatDuration(nanoseconds))

@@ -21,6 +21,9 @@ type view struct {
 	Standing page.Standing
 	Word     string
 	Lead     string
+	// History is the verdict on the history, if the headline is about the run that recorded it.
+	History  string
+	RunPage  string
 	Facts    []fact
 	Commands []command
 	Warnings []string
@@ -107,9 +110,13 @@ func viewOf(c Checked) (view, pageData) {
 	p := view{
 		File: human.Clean(c.file()), Format: human.Clean(c.History.Origin.Format), Facts: facts(c), Notes: r.notes,
 		Warnings: warnings(c), Undecided: undecidedOf(c), Drawable: len(c.History.Operations) > 0,
-		HasKeys: len(c.Result.Keys) > 0,
+		HasKeys: len(c.Result.Keys) > 0, RunPage: c.RunPage,
 	}
 	p.Standing, p.Word, p.Lead = headline(c)
+	if c.RunFailure != "" && p.Standing != page.Bad {
+		p.History = "The clients' history shows no violation. " + p.Word + ": " + p.Lead
+		p.Standing, p.Word, p.Lead = page.Bad, runName(c.History)+" failed", human.Clean(c.RunFailure)
+	}
 	p.Commands = commands(c)
 	start := startOf(c.History)
 	p.Untimed, p.Simulated = c.History.Origin.Untimed, isSimulated(c.History)
@@ -188,6 +195,13 @@ func headline(c Checked) (standing page.Standing, word, lead string) {
 	return page.Good, "Linearizable", lead
 }
 
+func runName(h *history.History) string {
+	if h.Origin.HasSeed {
+		return fmt.Sprintf("Seed %d", h.Origin.Seed)
+	}
+	return "The run"
+}
+
 func violationLead(c Checked, n keyCounts) string {
 	var parts []string
 	if bad := n.verdicts[verdict.Violation]; len(c.Result.Keys) == 1 && c.Result.Keys[0].Verdict == verdict.Violation {
@@ -256,7 +270,9 @@ func facts(c Checked) []fact {
 		{Name: "Operations", Value: human.Thousands(c.Result.Operations)},
 		checkedFact(c),
 		{Name: "Keys", Value: human.Thousands(c.counts().keys)},
-		{Name: "Took", Value: formatDuration(c.Nanoseconds)},
+	}
+	if c.Nanoseconds > 0 {
+		list = append(list, fact{Name: "Took", Value: formatDuration(c.Nanoseconds)})
 	}
 	if p := c.Result.Porcupine; p != "" {
 		list = append(list, fact{

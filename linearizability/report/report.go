@@ -32,6 +32,10 @@ type Checked struct {
 	// Unread is set if there is no history, and says why: the file could not be read, or the check
 	// ended before reaching it. History is then empty except for Origin.File.
 	Unread string
+	// RunFailure is set if the test that recorded the history has failed, and says why. A page then
+	// shows no pass, even for a linearizable history. RunPage is a relative link to that test's own
+	// page, or empty. The other formats are only about the history, and ignore both.
+	RunFailure, RunPage string
 }
 
 // Error reports a result that does not match its history. Nothing was written.

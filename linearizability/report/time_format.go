@@ -124,12 +124,8 @@ func since(t, start int64) int64 {
 	return d
 }
 
-// formatDuration formats a duration with three digits: "812 ns", "12.3 ms", "4 min 10 s". 0 means
-// that it was not measured.
+// formatDuration formats a duration with three digits: "812 ns", "12.3 ms", "4 min 10 s".
 func formatDuration(nanoseconds int64) string {
-	if nanoseconds <= 0 {
-		return "not measured"
-	}
 	if nanoseconds >= 60e9 {
 		s := nanoseconds / 1e9
 		return fmt.Sprintf("%d min %d s", s/60, s%60)

@@ -178,13 +178,15 @@ func (r *Recording) writeReports(h *history.History, result *Report, events *tim
 		Title: fmt.Sprintf("seed %d", r.Plan.Seed), Plan: r.Plan, Events: events.Events(), Missing: events.Missing(),
 		History: h, Replay: r.Replay, Version: r.Version, TraceHash: Hash(result.TraceHash),
 	}
+	if f := result.Failure; f != nil {
+		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}
+	}
 	if len(r.Plan.User.Clients) == 0 { // the calls of a user's clients are in no history
 		if err := r.writeHistory(h, &in); err != nil {
 			return err
 		}
 	}
-	if f := result.Failure; f != nil {
-		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}
+	if in.Failure != nil {
 		err := r.writeFile(RelatedName, func(w io.Writer) error { return timeline.WriteRelated(w, &in) })
 		if err != nil {
 			return err
@@ -204,7 +206,10 @@ func (r *Recording) writeHistory(h *history.History, in *timeline.Input) error {
 		return err
 	}
 	h.Origin.File = HistoryName
-	checked := report.Checked{History: h, Command: r.Check}
+	checked := report.Checked{History: h, Command: r.Check, RunPage: LanesName}
+	if f := in.Failure; f != nil {
+		checked.RunFailure = fmt.Sprintf("The check “%s” reports: %s.", f.Kind, f.Message)
+	}
 	checked.Result = linearizability.Check(context.Background(), h,
 		linearizability.Options{Workers: 1, Certificates: true, Steps: sim.SearchSteps})
 	in.Verdict, in.Report = &checked.Result, PageName

@@ -57,6 +57,7 @@ func TestWhatIsKeptIsTheRun(t *testing.T) {
 	require.Equal(t, "again 4", h.Origin.Command)
 	page, err := os.ReadFile(filepath.Join(dir, PageName))
 	require.NoError(t, err)
+	require.Contains(t, string(page), ">Linearizable</h1>")
 	require.Contains(t, string(page), `data-copy="again 4"`)
 	require.Contains(t, string(page), `data-copy="check again 4"`)
 }
@@ -190,6 +191,9 @@ func TestAPanicInTheMiddle(t *testing.T) {
 	for _, name := range []string{HistoryName, PageName, LanesName, StackName} {
 		require.FileExists(t, filepath.Join(dir, name))
 	}
+	page, err := os.ReadFile(filepath.Join(dir, PageName))
+	require.NoError(t, err)
+	require.Contains(t, string(page), ">Seed 4 failed</h1>", "although its history is linearizable")
 	kept, err := ReadKept(dir)
 	require.NoError(t, err)
 	require.Equal(t, "v7", kept.Version)

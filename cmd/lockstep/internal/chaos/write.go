@@ -27,7 +27,10 @@ func (s *settings) writeReports(r *run.Result, dir string) error {
 	history := filepath.Join(dir, run.HistoryName)
 	checked := report.Checked{
 		History: r.History, Result: r.Check, Command: cli.ProgramName() + " check " + quote.Word(history),
-		Nanoseconds: r.CheckTook.Nanoseconds(),
+		Nanoseconds: r.CheckTook.Nanoseconds(), RunPage: "index.html",
+	}
+	if len(r.Failures) > 0 {
+		checked.RunFailure = r.Failures[0]
 	}
 	return errors.Join(
 		rundir.WriteFile(filepath.Join(dir, "report.html"), func(w io.Writer) error { return report.HTML(w, checked) }),

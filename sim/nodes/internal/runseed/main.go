@@ -100,7 +100,7 @@ func runSeed() error {
 	}
 	out.Hash = fmt.Sprintf("%016x", hash^scheduled.Schedule)
 	if *reports && result != nil && result.History != nil {
-		if err := writeReports(result); err != nil {
+		if err := writeReports(result, out.Failures); err != nil {
 			return err
 		}
 	}
@@ -200,10 +200,17 @@ func withCheckName(failure string) string {
 	return "recovery: " + failure
 }
 
-// writeReports writes chaos's page, and that of the checker, to which it links.
-func writeReports(r *run.Result) error {
+// writeReports writes chaos's page, and that of the checker, to which it links. failures are
+// those of the seed, which has more checks than chaos.
+func writeReports(r *run.Result, failures []string) error {
 	command := "make run " + quote.MakeArgs("check", *dir+"/"+run.HistoryName)
-	checked := report.Checked{History: r.History, Result: r.Check, Command: command}
+	checked := report.Checked{History: r.History, Result: r.Check, Command: command, RunPage: outcome.ReportFile}
+	if len(failures) > 0 {
+		checked.RunFailure = failures[0]
+	}
+	if len(r.Failures) == 0 {
+		r.Failures = failures
+	}
 	return errors.Join(
 		rundir.WriteFile("report.html", func(w io.Writer) error { return report.HTML(w, checked) }),
 		rundir.WriteFile(outcome.ReportFile, func(w io.Writer) error { return chaosreport.HTML(w, r) }))
