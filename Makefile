@@ -101,7 +101,7 @@ release: ## build archives, Debian packages, the image and the chart into dist/ 
 sim: build ## run simulated clusters under faults (1 min)
 	@$(LOCKSTEP) sim $(ARGS)
 
-demo: build ## plant a bug in a copy, find it, shrink it, and name its timeline (1 min)
+demo: build ## plant a bug, and see porcupine catch its stale read (1 min)
 	@$(GO) run ./internal/devtools/demo
 
 # ARGS="--seed 17 --debug". ARGS=--help lists the flags.

@@ -1,6 +1,7 @@
-// Command demo implements `make demo`. It builds Lockstep with a planted stale read, lets the
-// simulator find and shrink it, and verifies that the shrunk plan passes without the bug. It runs
-// in the root of the repository, and writes only to bin and reports/demo.
+// Command demo implements `make demo`. It builds Lockstep with a planted bug, lets the simulator
+// find a stale read and shrink its run, has porcupine check what the clients saw, and verifies that
+// the shrunk plan passes without the bug. It runs in the root of the repository, and writes only to
+// bin and reports/demo.
 package main
 
 import (
@@ -13,22 +14,33 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/lockstepdb/lockstep/sim/bugs"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 
 const (
-	bugName = "leader-reads-locally"
-	// readCheck is the check that detects a stale read.
-	readCheck = "read"
-	// searchesMax limits the searches, since the bug sometimes fails another check first.
-	searchesMax = 10
-
 	correctBinary = "bin/lockstep"
 	plantedBinary = "bin/lockstep-with-bug"
 	outDir        = "reports/demo"
+	// seedsMax limits the search. About one seed in 60 has a stale read.
+	seedsMax = "2000"
+)
+
+var (
+	// skipQuorum is the planted bug.
+	skipQuorum = bugs.Edit{File: "cluster/read.go", Old: "if n.leaderLease.isValid(n.clock.now) {", New: "if true {"}
+	// onlyLinearizability turns off the simulator's other checks. They see inside the nodes, and
+	// would end each run before a client gets the outdated value.
+	onlyLinearizability = bugs.Edit{
+		File: "sim/world.go",
+		Old:  "func (w *World) fail(kind, format string, args ...any) {",
+		New:  `func (w *World) fail(kind, format string, args ...any) { if kind != "linearizability" { return }`,
+	}
 )
 
 func main() {
@@ -50,32 +62,34 @@ func run() error {
 	if err != nil {
 		return err
 	}
+	if err := askPorcupine(filepath.Join(dir, fleet.HistoryName)); err != nil {
+		return err
+	}
 	if err := runWithoutBug(filepath.Join(dir, fleet.PlanName)); err != nil {
 		return err
 	}
-	fmt.Println("\nThe check sees inside the nodes, so it fails even before a client gets an outdated value.")
-	fmt.Printf("open in a browser: %s\n", filepath.Join(dir, fleet.LanesName))
+	fmt.Println("\nOpen in a browser:")
+	fmt.Println("   what the nodes did:    ", filepath.Join(dir, fleet.LanesName))
+	fmt.Println("   what the clients saw:  ", filepath.Join(dir, fleet.PageName))
 	return nil
 }
 
-// plant builds plantedBinary. The compiler reads the edited file from an overlay.
+// plant builds plantedBinary. The compiler reads the edited files from an overlay.
 func plant() error {
-	found, err := bugs.Find([]string{bugName})
-	if err != nil {
-		return err
-	}
-	bug := found[0]
-	fmt.Printf("1. Plant a bug: %s\n", bug.Title)
-	for _, e := range bug.Edits {
-		fmt.Printf("   in a copy of %s:\n   - %s\n   + %s\n", e.File, strings.TrimSpace(e.Old), strings.TrimSpace(e.New))
-	}
-	fmt.Printf("   building %s, for up to half a minute\n", plantedBinary)
+	fmt.Println("1. Plant a bug, in a copy of", skipQuorum.File)
+	say("- %s", skipQuorum.Old)
+	say("+ %s", skipQuorum.New)
+	say("A leader now answers reads without asking a quorum whether it still leads.")
+	say("The copy also turns off the simulator's checks inside the nodes, which would stop this bug " +
+		"earlier. Only what the clients see is checked.")
 	// The go command ignores a directory with this prefix, so ./... never includes the copy.
 	dir, err := os.MkdirTemp("bin", "_demo")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(dir)
+	defer showProgress("building " + plantedBinary)()
+	bug := bugs.Bug{Name: "the demo's bug", Edits: []bugs.Edit{skipQuorum, onlyLinearizability}}
 	binary, err := bugs.Build(context.Background(), bug, dir)
 	if err != nil {
 		return err
@@ -83,54 +97,44 @@ func plant() error {
 	return os.Rename(binary, plantedBinary)
 }
 
-// find returns a random seed in which a node answers a stale read.
+// find returns the first seed that fails. It begins at 1, so that every machine shows the same run.
 func find() (uint64, error) {
-	fmt.Println("\n2. Find it with random seeds")
-	for range searchesMax {
-		var r struct {
-			Seeds    int
-			Failures []fleet.Found
-		}
-		if err := simulate(&r, plantedBinary, "--fail-fast"); err != nil {
-			return 0, err
-		}
-		if len(r.Failures) == 0 {
-			return 0, fmt.Errorf("%s passed; try again when the machine is less busy", human.Count(r.Seeds, "seed"))
-		}
-		f := r.Failures[0]
-		fmt.Printf("   after %s, seed %d fails the check %q:\n", human.Count(r.Seeds, "seed"), f.Seed, f.Kind)
-		if f.Kind == readCheck {
-			fmt.Printf("   %s\n", f.Message)
-			return f.Seed, nil
-		}
-		fmt.Println("   that is not the stale read itself, so the search continues")
+	fmt.Println("\n2. Run simulated clusters under random faults, one for each seed")
+	var r struct{ Failures []fleet.Found }
+	err := command(&r, plantedBinary, "sim", "--from", "1", "--seeds", seedsMax, "--fail-fast", "--out", outDir)
+	if err != nil {
+		return 0, err
 	}
-	return 0, errors.New("only other checks fail; run `make sim` to see whether they fail without the bug")
+	if len(r.Failures) == 0 {
+		return 0, errors.New("no seed has found the planted bug; please report that")
+	}
+	say("Seed %d fails the check of %s.", r.Failures[0].Seed, r.Failures[0].Kind)
+	return r.Failures[0].Seed, nil
 }
 
 // shrink returns the directory of the seed's shrunk run.
 func shrink(seed uint64) (string, error) {
-	fmt.Println("\n3. Shrink it")
+	fmt.Println("\n3. Shrink that run")
 	var r struct {
-		From, To    planSize
-		Replay, Dir string
+		From, To planSize
+		Dir      string
+		Message  string `json:"shrunk_message"`
 	}
-	if err := simulate(&r, plantedBinary, "shrink", strconv.FormatUint(seed, 10), "--for", "20s"); err != nil {
+	if err := command(&r, plantedBinary, "sim", "shrink", strconv.FormatUint(seed, 10), "--out", outDir); err != nil {
 		return "", err
 	}
-	fmt.Printf("   from %s to %s\n", r.From, r.To)
+	say("Of %s, the bug needs only %s:", r.From, r.To)
 	text, err := os.ReadFile(filepath.Join(r.Dir, fleet.PlanName))
 	if err != nil {
 		return "", err
 	}
-	const listedMax = 10
-	if r.To.Faults+r.To.Operations <= listedMax {
-		_, lists, _ := strings.Cut(string(text), "\nfaults:")
-		for line := range strings.Lines("faults:" + lists) {
-			fmt.Print("   ", line)
+	_, lists, _ := strings.Cut(string(text), "\nfaults:\n")
+	for line := range strings.Lines(lists) {
+		if item, found := strings.CutPrefix(line, "  - "); found {
+			say("  %s", strings.TrimSpace(item))
 		}
 	}
-	fmt.Printf("   replay: %s\n", r.Replay)
+	say("The result: %s.", r.Message)
 	return r.Dir, nil
 }
 
@@ -144,27 +148,45 @@ func (s planSize) String() string {
 	return human.Count(s.Faults+len(s.Background), "fault") + " and " + human.Count(s.Operations, "operation")
 }
 
+// askPorcupine verifies that porcupine rejects a history, without help from the fast checker.
+func askPorcupine(history string) error {
+	fmt.Println("\n4. Give porcupine the history of the clients' calls")
+	var r struct{ Verdict string }
+	if err := command(&r, correctBinary, "check", "--tiers", "porcupine", history); err != nil {
+		return err
+	}
+	if r.Verdict != "violation" {
+		return fmt.Errorf("porcupine's verdict is %q, although the seed has failed; please report that", r.Verdict)
+	}
+	say("Porcupine rejects the history: it is not linearizable.")
+	return nil
+}
+
 // runWithoutBug verifies that the planted bug is what makes a plan fail.
 func runWithoutBug(plan string) error {
-	fmt.Println("\n4. Run the same plan without the bug")
+	fmt.Println("\n5. Run the same faults and operations without the bug, and with all checks")
 	var r struct{ Failures []fleet.Found }
-	if err := simulate(&r, correctBinary, "--plan", plan); err != nil {
+	if err := command(&r, correctBinary, "sim", "--plan", plan, "--out", outDir); err != nil {
 		return err
 	}
 	if len(r.Failures) > 0 {
 		return fmt.Errorf("it fails too, so this checkout has a bug of its own: %s", r.Failures[0].Message)
 	}
-	fmt.Println("   passed")
+	say("The run passes.")
 	return nil
 }
 
-// simulate prints and runs a command of `lockstep sim`, and decodes its JSON output into result.
-// A failed seed is a result, and no error.
-func simulate(result any, binary string, args ...string) error {
-	c := exec.Command(binary, append([]string{"sim"}, args...)...)
-	c.Args = append(c.Args, "--out", outDir)
-	fmt.Printf("   %s\n", strings.Join(c.Args, " "))
-	c.Args = append(c.Args, "--json")
+// say prints an indented paragraph.
+func say(format string, args ...any) {
+	fmt.Println(terminal.Wrap("   "+fmt.Sprintf(format, args...), terminal.Columns(os.Stdout)))
+}
+
+// command prints and runs a command of lockstep, and decodes its JSON output into result. A failed
+// seed or history is a result, and no error.
+func command(result any, binary string, args ...string) error {
+	fmt.Println("   $", binary, strings.Join(args, " "))
+	defer showProgress("running")()
+	c := exec.Command(binary, append(args, "--json")...)
 	var text strings.Builder
 	c.Stderr = &text
 	out, err := c.Output()
@@ -172,4 +194,24 @@ func simulate(result any, binary string, args ...string) error {
 		return fmt.Errorf("%w\n%s", err, &text)
 	}
 	return json.Unmarshal(out, result)
+}
+
+// showProgress shows what is being done, and for how long, until stop is called.
+func showProgress(what string) (stop func()) {
+	line, began := progress.NewLine(os.Stderr).Delay(0, 10*time.Second), time.Now()
+	stopped := make(chan struct{})
+	go func() {
+		for {
+			select {
+			case <-stopped:
+				return
+			case <-time.After(time.Second):
+				line.Show("", fmt.Sprintf("   %s, %s", what, time.Since(began).Round(time.Second)))
+			}
+		}
+	}()
+	return func() {
+		stopped <- struct{}{}
+		line.Clear()
+	}
 }
