@@ -12,7 +12,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"time"
 
@@ -29,6 +28,8 @@ const (
 	outDir        = "reports/demo"
 	// seedsMax limits the search. About one seed in 60 has a stale read.
 	seedsMax = "2000"
+	// shrinksMax limits the failing seeds that are shrunk, at about five seconds each.
+	shrinksMax = 3
 )
 
 var (
@@ -54,11 +55,7 @@ func run() error {
 	if err := plant(); err != nil {
 		return err
 	}
-	seed, err := find()
-	if err != nil {
-		return err
-	}
-	dir, err := shrink(seed)
+	dir, err := findAndShrink()
 	if err != nil {
 		return err
 	}
@@ -97,11 +94,29 @@ func plant() error {
 	return os.Rename(binary, plantedBinary)
 }
 
-// find returns the first seed that fails. It begins at 1, so that every machine shows the same run.
-func find() (uint64, error) {
+// findAndShrink returns the directory of a shrunk run. It prefers a run with one fault, which most
+// failing seeds give. It begins at seed 1, so that every machine shows the same run.
+func findAndShrink() (dir string, err error) {
+	var seed uint64
+	for range shrinksMax {
+		if seed, err = find(seed + 1); err != nil {
+			return "", err
+		}
+		var faults int
+		if dir, faults, err = shrink(seed); err != nil || faults == 1 {
+			break
+		}
+		say("Another seed may need only one fault.")
+	}
+	return dir, err
+}
+
+// find returns the first seed that fails, beginning with from.
+func find(from uint64) (uint64, error) {
 	fmt.Println("\n2. Run simulated clusters under random faults, one for each seed")
 	var r struct{ Failures []fleet.Found }
-	err := command(&r, plantedBinary, "sim", "--from", "1", "--seeds", seedsMax, "--fail-fast", "--out", outDir)
+	err := command(&r, plantedBinary, "sim", "--from", fmt.Sprint(from), "--seeds", seedsMax, "--fail-fast",
+		"--out", outDir)
 	if err != nil {
 		return 0, err
 	}
@@ -112,21 +127,21 @@ func find() (uint64, error) {
 	return r.Failures[0].Seed, nil
 }
 
-// shrink returns the directory of the seed's shrunk run.
-func shrink(seed uint64) (string, error) {
+// shrink returns the directory of the seed's shrunk run, and the number of its faults.
+func shrink(seed uint64) (dir string, faults int, _ error) {
 	fmt.Println("\n3. Shrink that run")
 	var r struct {
 		From, To planSize
 		Dir      string
 		Message  string `json:"shrunk_message"`
 	}
-	if err := command(&r, plantedBinary, "sim", "shrink", strconv.FormatUint(seed, 10), "--out", outDir); err != nil {
-		return "", err
+	if err := command(&r, plantedBinary, "sim", "shrink", fmt.Sprint(seed), "--out", outDir); err != nil {
+		return "", 0, err
 	}
 	say("Of %s, the bug needs only %s:", r.From, r.To)
 	text, err := os.ReadFile(filepath.Join(r.Dir, fleet.PlanName))
 	if err != nil {
-		return "", err
+		return "", 0, err
 	}
 	_, lists, _ := strings.Cut(string(text), "\nfaults:\n")
 	for line := range strings.Lines(lists) {
@@ -135,7 +150,7 @@ func shrink(seed uint64) (string, error) {
 		}
 	}
 	say("The result: %s.", r.Message)
-	return r.Dir, nil
+	return r.Dir, r.To.faults(), nil
 }
 
 // planSize is the size of a plan in the output of `sim shrink --json`.
@@ -144,8 +159,10 @@ type planSize struct {
 	Background         []string `json:"background_faults"`
 }
 
+func (s planSize) faults() int { return s.Faults + len(s.Background) }
+
 func (s planSize) String() string {
-	return human.Count(s.Faults+len(s.Background), "fault") + " and " + human.Count(s.Operations, "operation")
+	return human.Count(s.faults(), "fault") + " and " + human.Count(s.Operations, "operation")
 }
 
 // askPorcupine verifies that porcupine rejects a history, without help from the fast checker.
