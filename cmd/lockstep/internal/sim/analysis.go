@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -72,6 +73,6 @@ func (s *analysis) saveRun(ctx context.Context, p *plan.Plan, before *fleet.Repo
 
 // printOriginalFailure prints the failure that is being analyzed.
 func (s *analysis) printOriginalFailure(r *fleet.Report) {
-	fmt.Fprintf(s.Out, "%s fails: %s\n  %s%s\n\n",
+	fmt.Fprintf(terminal.NewWriter(s.Out), "%s fails: %s\n  %s%s\n\n",
 		s.runLabel(), r.Failure.Kind, r.Failure.Message, formatFailureTime(r.Failure))
 }

@@ -182,7 +182,7 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	what := s.runLabel()
 	for _, f := range sum.Failures {
 		printFailure(out, what, f, s.shrinkCommand(s.Seed))
-		printRelated(terminal.NewWriter(out), f.Dir)
+		printRelated(out, f.Dir)
 		return
 	}
 	out = terminal.NewWriter(out)
@@ -225,6 +225,7 @@ func printRelated(out io.Writer, dir string) {
 	if len(lines) < 2 {
 		return
 	}
+	out = terminal.NewWriter(out)
 	fmt.Fprint(out, "\nrelated events")
 	if len(lines) > relatedShownMax {
 		fmt.Fprintf(out, ", the last %d of %d in %s", relatedShownMax, len(lines), fleet.RelatedName)

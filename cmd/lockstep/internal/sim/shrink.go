@@ -164,7 +164,7 @@ func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir
 	if lines := faultLines(r.Plan); len(lines) <= faultsShownMax {
 		fmt.Fprintf(out, "\n%s\n", strings.Join(lines, "\n"))
 	}
-	printBackgroundFaults(a.Out, "", r.Plan)
+	printBackgroundFaults(out, "", r.Plan)
 	fmt.Fprintf(out, "\nthe shrunk plan fails: %s\n  %s%s\n\n",
 		r.Report.Failure.Kind, r.Report.Failure.Message, formatFailureTime(r.Report.Failure))
 	fmt.Fprintf(a.Out, "shrunk in %.1f s and %s", took.Seconds(), formatTries(r.Tries))
