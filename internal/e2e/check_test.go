@@ -56,6 +56,14 @@ func TestMakeCheck(t *testing.T) {
 	output, index := check(0)
 	require.Regexp(t, `(?s)^passed: .*reports/check/sim.html.*reports/check/chaos.html.*Planted examples`, output)
 	require.Regexp(t, `(?s)href="sim.html".*href="chaos.html".*href="known/index.html"`, index)
+	require.NotContains(t, output+index, "refused")
+
+	place("reports/chaos/last/history.jsonl", "ok/read-of-refused-write-fixed.jsonl")
+	output, index = check(0)
+	for _, text := range []string{output, index} {
+		require.Regexp(t, `(?s)2 of 3 operations checked.*porcupine confirmed 2 of 2 checked operations.*`+
+			`1 not checked: refused.*A refused operation had no effect.*porcupine\s+confirmed 2 of these`, text)
+	}
 
 	// A run that did not pass counts although the histories are correct, until a later one passes.
 	for _, kind := range []string{"sim", "sim-nodes", "chaos", "bench"} {
@@ -84,5 +92,6 @@ func TestMakeCheck(t *testing.T) {
 	}
 	output, index = check(1)
 	require.Regexp(t, "^FAILED: sim: violation, chaos: violation, wrong verdicts", output)
+	require.Contains(t, output, "porcupine confirmed the violation")
 	require.Contains(t, index, `data-standing="bad" aria`)
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
 // Paths, relative to the root of the repository.
@@ -66,12 +67,18 @@ func run(out io.Writer) (passed bool, err error) {
 // history is the result for one history in the output of `lockstep check --json`, with only the
 // fields that this command uses. docs/format/check-report.md describes the format.
 type history struct {
-	Verdict, Reason, Seed string
-	Operations, Checked   int
-	KeyCount              int `json:"key_count"`
-	Contradictions        []struct{ Sentence string }
-	Keys                  []struct {
+	Verdict, Reason, Seed          string
+	Operations, Checked, Confirmed int
+	Porcupine                      verdict.Confirmation
+	Unchecked                      []struct {
+		Reason     string
+		Operations int
+	}
+	KeyCount       int `json:"key_count"`
+	Contradictions []struct{ Sentence string }
+	Keys           []struct {
 		Reason        string
+		Porcupine     verdict.Confirmation
 		Contradiction struct{ Sentence string }
 	}
 }
@@ -86,6 +93,18 @@ func (h *history) why() string {
 		sentence, reason = cmp.Or(sentence, k.Contradiction.Sentence), cmp.Or(reason, k.Reason)
 	}
 	return cmp.Or(sentence, reason)
+}
+
+// describePorcupine states what porcupine confirmed, in the words of `lockstep check`.
+func (h *history) describePorcupine() string {
+	r := verdict.Result{Checked: h.Checked, Confirmed: h.Confirmed, Porcupine: h.Porcupine}
+	if h.Verdict == verdict.Violation.String() {
+		r.Verdict = verdict.Violation
+	}
+	for _, k := range h.Keys {
+		r.Keys = append(r.Keys, verdict.KeyResult{Porcupine: k.Porcupine})
+	}
+	return "porcupine " + r.DescribePorcupine()
 }
 
 // check runs `lockstep check` with args and parses its JSON report. The result `failure` is that
@@ -147,6 +166,10 @@ func checkRun(kind string) (ownRun, error) {
 		keys := human.Count(h.KeyCount, "key")
 		r.Counts = fmt.Sprintf("%s of %s operations checked, %s, seed %s",
 			human.Thousands(h.Checked), human.Thousands(h.Operations), keys, cmp.Or(h.Seed, "unknown"))
+		r.Porcupine = h.describePorcupine()
+	}
+	for _, u := range h.Unchecked {
+		r.Unchecked = append(r.Unchecked, fmt.Sprintf("%s not checked: %s", human.Thousands(u.Operations), u.Reason))
 	}
 	return r, nil
 }
@@ -159,6 +182,12 @@ func checkExamples() (examples, error) {
 	if len(bad) == 0 || len(good) == 0 {
 		return examples{}, fmt.Errorf("%s has no examples: run `make check` in the repository's root", examplesDir)
 	}
-	_, failure, err := check(append(append(args, good...), bad...)...)
-	return examples{Bad: len(bad), Good: len(good), Failure: failure}, err
+	all, failure, err := check(append(append(args, good...), bad...)...)
+	e := examples{Bad: len(bad), Good: len(good), Failure: failure}
+	for _, h := range all {
+		if h.Porcupine == verdict.Confirmed {
+			e.Confirmed++
+		}
+	}
+	return e, err
 }

@@ -2,22 +2,30 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	_ "embed"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 )
 
-// These constants limit how much of a verdict's explanation is printed in the terminal. The HTML
-// reports have the complete text.
 const (
-	whyLinesMax   = 3
-	whyColumnsMax = 88
+	// columnsMax is the width of the output, unless the terminal is narrower.
+	columnsMax = 100
+	// nameColumns is the width of the column with the names of the runs, with its margins.
+	nameColumns = 13
+	// whyLinesMax limits a verdict's printed explanation. The HTML reports have the complete text.
+	whyLinesMax = 3
+	// uncheckedNote explains the two usual reasons why an operation is not checked.
+	uncheckedNote = "A refused operation had no effect, and a read of unknown outcome has no result, " +
+		"so neither needs a check. Writes of unknown outcome are checked."
 )
 
 //go:embed index.html
@@ -41,6 +49,10 @@ type ownRun struct {
 	Failed  bool
 	Counts  string
 	Why     string // explains any verdict except "linearizable"
+	// Porcupine says what porcupine confirmed, and Unchecked has a line for each reason why
+	// operations were not checked.
+	Porcupine string
+	Unchecked []string
 	// Page is the path of the HTML report, relative to outDir. It is empty if there is none.
 	Page string
 }
@@ -48,6 +60,7 @@ type ownRun struct {
 // examples is the result of testing the checker on the histories with known verdicts.
 type examples struct {
 	Bad, Good int
+	Confirmed int    // by porcupine
 	Failure   string // empty if all verdicts are right
 }
 
@@ -56,8 +69,8 @@ func (e examples) Summary() string {
 	if e.Failure != "" {
 		return fmt.Sprintf("some of the %d verdicts are wrong", e.Bad+e.Good)
 	}
-	return fmt.Sprintf("all %d verdicts are right: %d planted violations found, %d correct histories accepted",
-		e.Bad+e.Good, e.Bad, e.Good)
+	return fmt.Sprintf("all %d verdicts are right: %d planted violations found, %d correct histories accepted; "+
+		"porcupine confirmed %d of these verdicts", e.Bad+e.Good, e.Bad, e.Good, e.Confirmed)
 }
 
 // problems returns a short phrase for each check that failed.
@@ -88,36 +101,52 @@ func (o *overview) headline() (standing page.Standing, title, lead string) {
 	return page.Nothing, "no run checked", "only the checker was tested"
 }
 
-func (o *overview) print(out io.Writer) {
-	_, title, lead := o.headline()
-	fmt.Fprintf(out, "%s: %s; see %s/index.html\n\n", title, lead, outDir)
-	fmt.Fprintln(out, "Lockstep's own runs")
-	for _, r := range o.Runs {
-		if r.Verdict == "" {
-			fmt.Fprintf(out, "  %-9s no history: `make %s` has saved none\n", r.Kind, r.Kind)
-			continue
-		}
-		fmt.Fprintf(out, "  %-9s %s\n", r.Kind, strings.TrimSuffix(r.Verdict+": "+r.Counts, ": "))
-		printWhy(out, "            ", r.Why)
-		if r.Page != "" {
-			fmt.Fprintf(out, "            see %s\n", filepath.Join(outDir, r.Page))
-		}
+// note returns uncheckedNote if a run has operations that were not checked.
+func (o *overview) note() string {
+	if slices.ContainsFunc(o.Runs, func(r ownRun) bool { return len(r.Unchecked) > 0 }) {
+		return uncheckedNote
 	}
-	fmt.Fprintln(out, "\nPlanted examples, which test the checker and are not runs of Lockstep")
-	fmt.Fprintf(out, "  %s\n", o.Examples.Summary())
-	printWhy(out, "  ", o.Examples.Failure)
+	return ""
 }
 
-func printWhy(out io.Writer, indent, why string) {
-	for _, line := range human.Wrap(why, whyColumnsMax, whyLinesMax) {
-		fmt.Fprintln(out, indent+line)
+func (o *overview) print(out io.Writer) {
+	columns := min(cmp.Or(terminal.Columns(out), columnsMax), columnsMax)
+	row := func(name, text string) {
+		if text != "" {
+			fmt.Fprintln(out, terminal.Wrap(fmt.Sprintf("  %-9s  %s", name, text), columns))
+		}
+	}
+	shorten := func(why string) string { return strings.Join(human.Wrap(why, columns-nameColumns, whyLinesMax), " ") }
+	_, title, lead := o.headline()
+	fmt.Fprintln(out, terminal.Wrap(fmt.Sprintf("%s: %s; see %s/index.html", title, lead, outDir), columns))
+	fmt.Fprintln(out, "\nLockstep's own runs")
+	for _, r := range o.Runs {
+		if r.Verdict == "" {
+			row(r.Kind, "no history: `make "+r.Kind+"` has saved none")
+			continue
+		}
+		row(r.Kind, strings.TrimSuffix(r.Verdict+": "+r.Counts, ": "))
+		row("", shorten(r.Why))
+		row("", r.Porcupine)
+		row("", strings.Join(r.Unchecked, "; "))
+		if r.Page != "" {
+			row("", "see "+filepath.Join(outDir, r.Page))
+		}
+	}
+	if note := o.note(); note != "" {
+		fmt.Fprintln(out, terminal.Wrap("  "+note, columns))
+	}
+	fmt.Fprintln(out, "\nPlanted examples, which test the checker and are not runs of Lockstep")
+	fmt.Fprintln(out, terminal.Wrap("  "+o.Examples.Summary(), columns))
+	if why := shorten(o.Examples.Failure); why != "" {
+		fmt.Fprintln(out, terminal.Wrap("  "+why, columns))
 	}
 }
 
 func (o *overview) writeIndex() error {
 	standing, title, lead := o.headline()
 	var b bytes.Buffer
-	err := indexPage.Write(&b, map[string]any{"Standing": standing, "Lead": lead, "Runs": o.Runs,
+	err := indexPage.Write(&b, map[string]any{"Standing": standing, "Lead": lead, "Runs": o.Runs, "Note": o.note(),
 		"Examples": o.Examples, "Title": strings.ToUpper(title[:1]) + strings.ToLower(title[1:])})
 	if err != nil {
 		return err
