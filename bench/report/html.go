@@ -66,7 +66,7 @@ type row struct {
 
 // displayCell is a bench.Cell formatted for display.
 type displayCell struct {
-	Median, Spread, Ratio string
+	Median, Spread, Ratio, Paired string
 	// Better and Worse mark a statistically significant difference from the first subject.
 	Better, Worse bool
 }
@@ -167,7 +167,7 @@ func rowOf(r bench.Row) row {
 		}
 		s := displayCell{Median: Amount(r.Figure, c.Median), Spread: Spread(c)}
 		if i > 0 && c.Ratio > 0 {
-			s.Ratio = Ratio(c)
+			s.Ratio, s.Paired = Ratio(c), Paired(c)
 			s.Better = c.Differs() && c.Ratio > 1 == r.Figure.Higher
 			s.Worse = c.Differs() && !s.Better
 		}
@@ -193,6 +193,15 @@ func Ratio(c bench.Cell) string {
 		return "~" + text
 	}
 	return text
+}
+
+// Paired formats the geometric mean of a cell's ratios in each round, with its 95% confidence
+// interval: "1.24 (1.15 to 1.33)". It returns "" if that is undefined.
+func Paired(c bench.Cell) string {
+	if c.Paired == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%.2f (%.2f to %.2f)", c.Paired, c.PairedLow, c.PairedHigh)
 }
 
 // Warnings returns the reasons to distrust the results, such as a busy machine or an overloaded

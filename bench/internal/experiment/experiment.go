@@ -22,6 +22,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/bench/machine"
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 )
 
 // experiment is a measurement whose results are a table, with a value of type R for each row.
@@ -111,7 +112,7 @@ func (e experiment[R]) report(t *testbed, rows []R, partial string, problem erro
 	}
 	t.printProblem(problem)
 	fmt.Fprintf(t.out, "%s\n\n", e.title())
-	printTable(t.out, rows, e.leftAligned, e.columns)
+	printTable(t, rows, e.leftAligned, e.columns)
 	if e.notes != nil {
 		e.notes(rows)
 	}
@@ -122,13 +123,44 @@ func (e experiment[R]) report(t *testbed, rows []R, partial string, problem erro
 	return err
 }
 
-// printTable prints a line for each row, after one with the headings unless all are empty.
-func printTable[R any](out io.Writer, rows []R, leftAligned bool, columns func(R) []column) {
+// printTable prints a line for each row, after one with the headings unless all are empty. Columns
+// that don't fit the terminal continue in another table, which repeats the first column. A column
+// without a heading stays with the previous one.
+func printTable[R any](t *testbed, rows []R, leftAligned bool, columns func(R) []column) {
+	if len(rows) == 0 {
+		return
+	}
+	all := columns(rows[0])
+	for from := 1; from < len(all); {
+		text, end := "", from
+		for to := from + 1; to <= len(all); to++ {
+			if to < len(all) && all[to].heading == "" {
+				continue
+			}
+			wider := formatTable(rows, leftAligned, func(row R) []column {
+				c := columns(row)
+				return append(c[:1:1], c[from:to]...)
+			})
+			if text != "" && terminal.Wrap(wider, t.columns()) != wider {
+				break
+			}
+			text, end = wider, to
+		}
+		if from > 1 {
+			text = "\n" + text
+		}
+		fmt.Fprint(t.out, text)
+		from = end
+	}
+}
+
+func formatTable[R any](rows []R, leftAligned bool, columns func(R) []column) string {
 	flags, end := tabwriter.AlignRight, "\t\n"
 	if leftAligned {
 		flags, end = 0, "\n"
 	}
-	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', flags)
+	var out strings.Builder
+	w := tabwriter.NewWriter(&out, 0, 0, 2, ' ', flags)
 	for i, row := range rows {
 		var headings, texts []string
 		for _, c := range columns(row) {
@@ -140,4 +172,5 @@ func printTable[R any](out io.Writer, rows []R, leftAligned bool, columns func(R
 		fmt.Fprint(w, strings.Join(texts, "\t"), end)
 	}
 	w.Flush()
+	return out.String()
 }

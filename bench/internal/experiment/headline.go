@@ -56,9 +56,33 @@ func formatShare(part, total int) string {
 	return fmt.Sprintf("%g%%", math.Ceil(1e4*float64(part)/float64(max(total, 1)))/100)
 }
 
-// summarizeComparison returns the best subject, and its ratio to the second best. Servers that do
-// no work compete only if no store was measured.
-func (t *testbed) summarizeComparison() string {
+// summarizeComparison returns the first lines of `bench compare`: the winner, and the ratios to
+// etcd. Those ratios come first if etcd is the baseline, the first subject.
+func (t *testbed) summarizeComparison() []string {
+	if t.subjects[0].Driver.Server == driver.Etcd {
+		return append(t.describeEtcdRatios(), t.describeWinner())
+	}
+	return append([]string{t.describeWinner()}, t.describeEtcdRatios()...)
+}
+
+// describeEtcdRatios compares Lockstep with etcd where both were called through etcd's API.
+func (t *testbed) describeEtcdRatios() (lines []string) {
+	f := bench.Primary(&t.model)
+	for _, ours := range t.measured(func(s driver.Server) bool { return s == driver.LockstepEtcd }) {
+		for _, etcd := range t.measured(func(s driver.Server) bool { return s == driver.Etcd }) {
+			if c := bench.RowOf(f, []bench.Summary{etcd, ours}).Cells[1]; c.Ratio > 0 {
+				lines = append(lines, fmt.Sprintf("through etcd's API: %s has %s the %s of %s",
+					ours.Name, report.Ratio(c), f.Name, etcd.Name))
+			}
+		}
+	}
+	return lines
+}
+
+// describeWinner returns the best subject, and its ratio to the baseline, as the table has it. If
+// the baseline is the best, or the two best are close, the ratio is to the second best. Servers
+// that do no work compete only if no store was measured.
+func (t *testbed) describeWinner() string {
 	ranked := t.measured(driver.Server.Stores)
 	if len(ranked) == 0 {
 		ranked = t.measured(func(driver.Server) bool { return true })
@@ -75,12 +99,17 @@ func (t *testbed) summarizeComparison() string {
 	if len(ranked) == 1 {
 		return best
 	}
-	c, verdict := bench.RowOf(f, []bench.Summary{ranked[1], ranked[0]}).Cells[1], "winner"
+	other, verdict := ranked[1], "winner"
+	c := bench.RowOf(f, []bench.Summary{other, ranked[0]}).Cells[1]
+	baseline := slices.IndexFunc(ranked, func(s bench.Summary) bool { return s.Name == t.subjects[0].Name })
 	if !c.Differs() || isFailed(c) {
 		verdict = "no clear winner"
+	} else if baseline > 1 {
+		other = ranked[baseline]
+		c = bench.RowOf(f, []bench.Summary{other, ranked[0]}).Cells[1]
 	}
 	if c.Ratio > 0 {
-		best += fmt.Sprintf(", %s that of %s", report.Ratio(c), ranked[1].Name)
+		best += fmt.Sprintf(", %s that of %s", report.Ratio(c), other.Name)
 	}
 	return fmt.Sprintf("%s: %s", verdict, best)
 }

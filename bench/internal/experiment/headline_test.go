@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"html"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -23,6 +24,11 @@ func TestTerminalAndPageHaveTheSameHeadlineAndDrivers(t *testing.T) {
 		require.Regexp(t, c.want, first)
 		require.Contains(t, html.UnescapeString(page), ">"+first+"</h1>")
 		require.Contains(t, out, "\nkv-http  any store with PUT")
+		if c.name == "compare" {
+			paired := regexp.MustCompile(`\n  throughput +(\S+ \(.*\))\n`).FindStringSubmatch(out)
+			require.NotNil(t, paired, out)
+			require.Contains(t, page, "<small>"+paired[1]+"</small>")
+		}
 		require.Contains(t, page, "<dt>kv-http</dt><dd>any store with PUT")
 	}
 }

@@ -21,7 +21,7 @@ import (
 // printRun prints the result of one run, and then its latencies, resource costs, errors and faults.
 func (t *testbed) printRun(r *bench.Result) {
 	fmt.Fprintf(t.out, "%s\n\n%s\n%s\n\n", t.summarizeRun(r), t.report.Load(), report.Arrival(t.model))
-	printTable(t.out, report.Lines(r, &t.model), false, func(line report.Line) []column {
+	printTable(t, report.Lines(r, &t.model), false, func(line report.Line) []column {
 		l := line.Latencies
 		return []column{
 			{"", line.Name}, {"", line.Outcome}, {"operations", human.Thousands(l.Count())},
@@ -31,7 +31,7 @@ func (t *testbed) printRun(r *bench.Result) {
 		}
 	})
 	fmt.Fprintln(t.out)
-	printTable(t.out, report.Costs(t.report.Standings), true, func(row bench.Row) []column {
+	printTable(t, report.Costs(t.report.Standings), true, func(row bench.Row) []column {
 		amount := report.Amount(row.Figure, row.Cells[0].Median)
 		if strings.HasSuffix(row.Figure.Unit, "/op") {
 			amount += " per operation"
@@ -49,13 +49,11 @@ func (t *testbed) printRun(r *bench.Result) {
 // comparisonColumns are the metrics that `bench compare` prints. The HTML report has all metrics.
 var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' CPU"}
 
-// printComparison prints the results of `bench compare`: the winner, if the results are valid, and
+// printComparison prints the results of `bench compare`: the summary, if the results are valid, and
 // then a line for each store or client protocol.
 func (t *testbed) printComparison(valid bool) {
 	if valid {
-		fmt.Fprintln(t.out, t.summarizeComparison())
-		t.printEtcdRatios()
-		fmt.Fprintln(t.out)
+		fmt.Fprintf(t.out, "%s\n\n", strings.Join(t.summarizeComparison(), "\n"))
 	}
 	fmt.Fprintf(t.out, "%s\n%s, %d rounds\n\n",
 		t.report.Load(), report.Arrival(t.model), len(t.report.Standings[0].Runs))
@@ -66,32 +64,32 @@ func (t *testbed) printComparison(valid bool) {
 		fmt.Fprintln(t.out)
 		t.printRows(rows)
 	}
-	fmt.Fprintf(t.out, "\nEach figure is the median of the rounds, ± half the interquartile range; "+
-		"× is the ratio to the first line.\n"+
-		"~ marks a ratio that may be chance (Mann-Whitney test, p >= 0.05). CPU time is per operation.\n"+
-		"Compare the %s: among this many other figures, one in twenty looks significant by chance.\n",
-		bench.Primary(&t.model).Name)
+	fmt.Fprintf(t.out, "\nEach figure is the median of the rounds, ± half the interquartile range.\n"+
+		"× is the ratio to the first line, and CPU time is per operation.\n"+
+		"~ marks a ratio that may be chance (Mann-Whitney test, p >= 0.05).\n"+
+		"Compare the %s: of the others, one in 20 looks significant by chance.\n", bench.Primary(&t.model).Name)
+	t.printPairedRatios()
+}
+
+// printPairedRatios prints the rounds' ratios of each subject to the first. With several subjects
+// these would fill a screen, so a terminal gets only the primary figure. The page has all of them.
+func (t *testbed) printPairedRatios() {
+	const title = "geometric mean of the rounds' ratios, with its 95% confidence interval"
+	if t.columns() > 0 && len(t.subjects) > 2 {
+		row := bench.RowOf(bench.Primary(&t.model), t.report.Standings)
+		fmt.Fprintf(t.out, "\n%s compared with %s:\n%s\n", row.Figure.Name, t.subjects[0].Name, title)
+		printTable(t, t.subjects[1:], true, func(s *subject) []column {
+			return []column{{"", "  " + s.Name}, {"", cmp.Or(report.Paired(row.Cells[slices.Index(t.subjects, s)]), "-")}}
+		})
+		return
+	}
 	rows := append(bench.Table(t.report.Standings), bench.KindTable(t.report.Standings)...)
 	shown := regexp.MustCompile(`(throughput|p50|p99|servers' CPU|written to disk|log syncs)$`)
 	for i, s := range t.subjects[1:] {
-		fmt.Fprintf(t.out, "\n%s / %s: geometric mean of the rounds' ratios, with its 95%% confidence interval\n",
-			s.Name, t.subjects[0].Name)
+		fmt.Fprintf(t.out, "\n%s / %s: %s\n", s.Name, t.subjects[0].Name, title)
 		for _, row := range rows {
 			if c := row.Cells[i+1]; c.Paired > 0 && shown.MatchString(row.Figure.Name) {
 				fmt.Fprintf(t.out, "  %-16s %5.2f (%.2f to %.2f)\n", row.Figure.Name, c.Paired, c.PairedLow, c.PairedHigh)
-			}
-		}
-	}
-}
-
-// printEtcdRatios compares Lockstep with etcd where both were called through etcd's API.
-func (t *testbed) printEtcdRatios() {
-	f := bench.Primary(&t.model)
-	for _, ours := range t.measured(func(s driver.Server) bool { return s == driver.LockstepEtcd }) {
-		for _, etcd := range t.measured(func(s driver.Server) bool { return s == driver.Etcd }) {
-			if c := bench.RowOf(f, []bench.Summary{etcd, ours}).Cells[1]; c.Ratio > 0 {
-				fmt.Fprintf(t.out, "through etcd's API: %s has %s the %s of %s\n",
-					ours.Name, report.Ratio(c), f.Name, etcd.Name)
 			}
 		}
 	}
@@ -110,7 +108,7 @@ func (t *testbed) measured(matches func(driver.Server) bool) (all []bench.Summar
 // printRows prints a line for each compared store or client protocol. Each metric in rows has two
 // columns: the median of the runs with their spread, and its ratio to that of the first line.
 func (t *testbed) printRows(rows []bench.Row) {
-	printTable(t.out, t.subjects, false, func(s *subject) []column {
+	printTable(t, t.subjects, false, func(s *subject) []column {
 		i, all := slices.Index(t.subjects, s), []column{{"", s.Name}}
 		for _, row := range rows {
 			c, amount, ratio := row.Cells[i], "-", ""
@@ -159,7 +157,7 @@ func (t *testbed) formatEngines() (lines string) {
 // about the reliability of the figures, and the path of the HTML report.
 func (t *testbed) printFooter() {
 	fmt.Fprintln(t.out)
-	printTable(t.out, t.subjects, true, func(s *subject) []column {
+	printTable(t, t.subjects, true, func(s *subject) []column {
 		return []column{{"", s.Name}, {"", t.report.Drivers[s.Name]}}
 	})
 	fmt.Fprintln(t.out)
@@ -178,6 +176,9 @@ func (t *testbed) printFooter() {
 	}
 	for _, w := range t.report.Warnings() {
 		fmt.Fprintln(t.out, "note:", w)
+	}
+	if t.columns() > 0 && len(t.subjects) > 2 { // the first line has scrolled off the screen
+		fmt.Fprintf(t.out, "\n%s\n", t.report.Headline)
 	}
 	fmt.Fprintf(t.out, "see %s\n", filepath.Join(t.dir, pageName))
 }

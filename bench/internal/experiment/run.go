@@ -148,7 +148,8 @@ func compare(t *testbed) subcommand {
 			return aborted
 		}
 		t.report.Standings = all
-		return t.finish(ctx, aborted, t.summarizeComparison(), t.printComparison, limits.checkComparison(&t.model, all))
+		summary := t.summarizeComparison()[0]
+		return t.finish(ctx, aborted, summary, t.printComparison, limits.checkComparison(&t.model, all))
 	}}
 }
 

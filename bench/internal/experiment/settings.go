@@ -16,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/spf13/pflag"
 )
 
@@ -73,6 +74,7 @@ type settings struct {
 	parentDir       string // of each run's directory
 	json            bool
 	out, errs       io.Writer
+	columns         func() int // the current width of out, or 0 if it is not a terminal
 }
 
 // Define adds the flags of a subcommand, and returns the function that runs it. Package
@@ -86,7 +88,8 @@ func Define(name string, flags *pflag.FlagSet) func(ctx context.Context, command
 	}}
 	c := subcommands[name](t)
 	return func(ctx context.Context, command string, out, errs io.Writer) error {
-		t.out, t.errs, t.line = out, errs, progress.NewLine(errs)
+		t.out, t.errs, t.line = terminal.NewWriter(out), errs, progress.NewLine(errs)
+		t.columns = func() int { return terminal.Columns(out) }
 		t.program = quote.Word(cmp.Or(t.binary, os.Args[0]))
 		err := t.complete(command)
 		if err == nil && c.validate != nil {
