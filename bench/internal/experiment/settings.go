@@ -88,7 +88,7 @@ func Define(name string, flags *pflag.FlagSet) func(ctx context.Context, command
 	}}
 	c := subcommands[name](t)
 	return func(ctx context.Context, command string, out, errs io.Writer) error {
-		t.out, t.errs, t.line = terminal.NewWriter(out), errs, progress.NewLine(errs)
+		t.out, t.errs, t.line = out, errs, progress.NewLine(errs)
 		t.columns = func() int { return terminal.Columns(out) }
 		t.program = quote.Word(cmp.Or(t.binary, os.Args[0]))
 		err := t.complete(command)
@@ -97,6 +97,9 @@ func Define(name string, flags *pflag.FlagSet) func(ctx context.Context, command
 		}
 		if err = cmp.Or(err, t.validate()); err != nil {
 			return exit.Wrap(exit.Usage, "see `"+command+" --help`", err)
+		}
+		if !t.json {
+			t.out = terminal.NewWriter(out)
 		}
 		return t.use(ctx, c.run)
 	}

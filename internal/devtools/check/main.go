@@ -183,11 +183,9 @@ func checkExamples() (examples, error) {
 		return examples{}, fmt.Errorf("%s has no examples: run `make check` in the repository's root", examplesDir)
 	}
 	all, failure, err := check(append(append(args, good...), bad...)...)
-	e := examples{Bad: len(bad), Good: len(good), Failure: failure}
+	e := examples{Bad: len(bad), Good: len(good), Failure: failure, Porcupine: map[verdict.Confirmation]int{}}
 	for _, h := range all {
-		if h.Porcupine == verdict.Confirmed {
-			e.Confirmed++
-		}
+		e.Porcupine[h.Porcupine]++
 	}
 	return e, err
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 	"github.com/lockstepdb/lockstep/internal/lib/terminal"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
 const (
@@ -60,8 +61,8 @@ type ownRun struct {
 // examples is the result of testing the checker on the histories with known verdicts.
 type examples struct {
 	Bad, Good int
-	Confirmed int    // by porcupine
-	Failure   string // empty if all verdicts are right
+	Porcupine map[verdict.Confirmation]int // counts the histories by porcupine's opinion
+	Failure   string                       // empty if all verdicts are right
 }
 
 // Summary states the result in one line.
@@ -69,8 +70,12 @@ func (e examples) Summary() string {
 	if e.Failure != "" {
 		return fmt.Sprintf("some of the %d verdicts are wrong", e.Bad+e.Good)
 	}
-	return fmt.Sprintf("all %d verdicts are right: %d planted violations found, %d correct histories accepted; "+
-		"porcupine confirmed %d of these verdicts", e.Bad+e.Good, e.Bad, e.Good, e.Confirmed)
+	text := fmt.Sprintf("all %d verdicts are right: %d planted violations found, %d correct histories accepted; "+
+		"porcupine confirmed %d of these verdicts", e.Bad+e.Good, e.Bad, e.Good, e.Porcupine[verdict.Confirmed])
+	if n := e.Porcupine[verdict.NotModelled]; n > 0 {
+		text += fmt.Sprintf(", and its model lacks a rule for %d", n)
+	}
+	return text
 }
 
 // problems returns a short phrase for each check that failed.
