@@ -89,7 +89,7 @@ tls:
   ca: ""
 
   # Certificate revocation lists of those authorities; a client or peer with a revoked certificate
-  # can't connect.
+  # can't connect; the node does not start if a list is damaged or revokes its own certificate.
   # Default: none. Values: PEM or DER file.
   crl: ""
 
@@ -145,7 +145,8 @@ raft:
   snapshot-entries: 0
 
   # Take a snapshot after this many bytes of log entries; 0 means about half the size of a snapshot,
-  # but at least about 256MiB (less on small machines).
+  # but at least about 256MiB (less on small machines); a lower value keeps the log shorter, but can
+  # multiply the writes to disk, because each snapshot contains the entire store.
   # Default: 0. Values: from 0.
   snapshot-bytes: 0
 
@@ -281,12 +282,13 @@ server:
 
   # Host names that this node answers to over HTTP, which prevents DNS rebinding; IP addresses,
   # localhost and the names in the nodes' addresses are always allowed; without any, every name is
-  # allowed.
+  # allowed, except on an admin address on loopback.
   # Default: none. Values: like db.example.org, or *.
   allowed-hosts: []
 
   # The access list, which names the clients that may read, write and administer; without it, every
-  # client may do everything.
+  # client may do everything; the node logs five denials a minute for each client and method, and
+  # counts the others as `suppressed`.
   # Default: none. Values: YAML file.
   access-file: ""
 

@@ -203,6 +203,8 @@ const (
 	// Refused: a put keeps the value or the lease of a key that does not exist.
 	Reason_REASON_KEY_NOT_FOUND Reason = 31
 	// Refused: the watch began on another cluster, for example before this one was set up anew.
+	// With the code UNAVAILABLE: the metadata lockstep-instances names no member of this node's
+	// cluster. A node that knows no members yet refuses such a call with NO_LEADER instead.
 	Reason_REASON_OTHER_CLUSTER Reason = 32
 )
 

@@ -50,10 +50,16 @@ const (
 //
 // With such an ErrorInfo, UNAVAILABLE and RESOURCE_EXHAUSTED mean that the operation had no
 // effect and never will. UNAVAILABLE without one comes from gRPC itself, for example when a
-// connection breaks after the call was sent; the operation may or may not take effect then. A
-// gRPC retry policy sees only the code, so it may retry UNAVAILABLE only for reads and for
-// writes in a session. ABORTED with the reason OUTCOME_UNKNOWN means that the operation may or
-// may not take effect.
+// connection breaks after the call was sent; the operation may or may not take effect then.
+// ABORTED with the reason OUTCOME_UNKNOWN means that the operation may or may not take effect.
+//
+// By default, gRPC repeats only calls that no server has seen, which is safe. A proxy or a retry
+// policy sees only the code. It may repeat reads, and writes with a session or a request key, after
+// UNAVAILABLE, RESOURCE_EXHAUSTED, ABORTED or DEADLINE_EXCEEDED. It may repeat other writes only
+// after RESOURCE_EXHAUSTED.
+//
+// A request may be compressed with gzip, but the node never compresses a response. A call may have
+// the W3C header traceparent as metadata.
 type KVClient interface {
 	// Get reads one key.
 	Get(ctx context.Context, in *GetRequest, opts ...grpc.CallOption) (*GetResponse, error)
@@ -253,10 +259,16 @@ type KV_WatchClient = grpc.ServerStreamingClient[WatchResponse]
 //
 // With such an ErrorInfo, UNAVAILABLE and RESOURCE_EXHAUSTED mean that the operation had no
 // effect and never will. UNAVAILABLE without one comes from gRPC itself, for example when a
-// connection breaks after the call was sent; the operation may or may not take effect then. A
-// gRPC retry policy sees only the code, so it may retry UNAVAILABLE only for reads and for
-// writes in a session. ABORTED with the reason OUTCOME_UNKNOWN means that the operation may or
-// may not take effect.
+// connection breaks after the call was sent; the operation may or may not take effect then.
+// ABORTED with the reason OUTCOME_UNKNOWN means that the operation may or may not take effect.
+//
+// By default, gRPC repeats only calls that no server has seen, which is safe. A proxy or a retry
+// policy sees only the code. It may repeat reads, and writes with a session or a request key, after
+// UNAVAILABLE, RESOURCE_EXHAUSTED, ABORTED or DEADLINE_EXCEEDED. It may repeat other writes only
+// after RESOURCE_EXHAUSTED.
+//
+// A request may be compressed with gzip, but the node never compresses a response. A call may have
+// the W3C header traceparent as metadata.
 type KVServer interface {
 	// Get reads one key.
 	Get(context.Context, *GetRequest) (*GetResponse, error)

@@ -46,6 +46,15 @@ etcd:
   enabled: false
 
 # Secrets to mount, each at /secrets/NAME, for settings that name files, such as certificates.
+#
+# With cert-manager, the Certificate that all pods share needs these fields. The example is for the
+# release "lockstep" in the namespace "lockstep". The wildcard covers the addresses in the member
+# list, to which some clients switch.
+#
+#   uris: ["lockstep:lockstep/node/1", "lockstep:lockstep/node/2", "lockstep:lockstep/node/3"]
+#   usages: [server auth, client auth]
+#   ipAddresses: [127.0.0.1]
+#   dnsNames: [lockstep.lockstep.svc, "*.lockstep-peers.lockstep.svc"]
 secrets: []
 
 storage:

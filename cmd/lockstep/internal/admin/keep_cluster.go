@@ -22,6 +22,8 @@ func NewKeepClusterCommand() *cobra.Command {
 		Args:  cli.Args(1, -1),
 		Long: `Founding nodes that have started an empty cluster stop, or raise an alarm, when a member of an
 earlier cluster of theirs connects. They may have lost their disks, and that member may have the data.
+The nodes stop if their cluster is younger than an hour or has a single founding node. Otherwise
+they keep serving, so back that cluster up before you give up its writes.
 
 If you have set up the new cluster on purpose, pass the data directory of each founding node to this
 command, on that node's machine. From then on the node ignores members of earlier clusters. A node

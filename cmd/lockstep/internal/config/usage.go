@@ -57,7 +57,8 @@ var settingDocs = map[string]Doc{
 	"tls.key": {"private key of the certificate", "PEM file"},
 	"tls.ca":  {"certificate authorities that may sign the certificates of nodes and clients", "PEM file"},
 	"tls.crl": {
-		"certificate revocation lists of those authorities; a client or peer with a revoked certificate can't connect",
+		"certificate revocation lists of those authorities; a client or peer with a revoked certificate can't " +
+			"connect; the node does not start if a list is damaged or revokes its own certificate",
 		"PEM or DER file"},
 	"tls.client-certificates": {
 		"whether clients must present a certificate (peers always must); on a network, choose required or use " +
@@ -87,7 +88,8 @@ var settingDocs = map[string]Doc{
 		"take a snapshot after this many log entries; 0 means a million, or more for a large store", ""},
 	"raft.snapshot-bytes": {
 		"take a snapshot after this many bytes of log entries; 0 means about half the size of a snapshot, but " +
-			"at least about 256MiB (less on small machines)", ""},
+			"at least about 256MiB (less on small machines); a lower value keeps the log shorter, but can " +
+			"multiply the writes to disk, because each snapshot contains the entire store", ""},
 	"raft.tail-entries": {
 		"most applied entries that are kept for slow followers; a follower that lags further gets a snapshot; " +
 			"0 means 10,000, or more for a large store", ""},
@@ -155,11 +157,13 @@ var settingDocs = map[string]Doc{
 		"like https://example.org, or *"},
 	"server.allowed-hosts": {
 		"host names that this node answers to over HTTP, which prevents DNS rebinding; IP addresses, localhost " +
-			"and the names in the nodes' addresses are always allowed; without any, every name is allowed",
+			"and the names in the nodes' addresses are always allowed; without any, every name is allowed, " +
+			"except on an admin address on loopback",
 		"like db.example.org, or *"},
 	"server.access-file": {
 		"the access list, which names the clients that may read, write and administer; without it, every " +
-			"client may do everything",
+			"client may do everything; the node logs five denials a minute for each client and method, and " +
+			"counts the others as `suppressed`",
 		"YAML file"},
 	"server.stop-timeout": {"longest time that a graceful stop may take", ""},
 	"server.connections-max": {

@@ -31,11 +31,13 @@ names only give their initial values.
 
 The history always keeps the newest --history-bytes of overwritten and deleted values. It keeps
 older values for --history-time, if they fit into --history-spare-bytes and into the memory that
-the data leaves unused.
+the data leaves unused. A single change that exceeds --history-bytes, such as a large delete, is
+dropped after --history-time, provided that another write has followed it.
 
 If --history-spare-bytes is 0, the history is cut at --history-bytes or at --history-time,
-whichever is reached first. Passing --history-bytes, or a shorter --history-time, sets
---history-spare-bytes to 0 unless you pass that flag too.`,
+whichever is reached first. Time in which the cluster is idle may then not count. Passing
+--history-bytes, or a shorter --history-time, sets --history-spare-bytes to 0 unless you pass that
+flag too.`,
 		Example: `  lockstep kv limits
   lockstep kv limits --history-time 1h
   lockstep kv limits --history-time 1h --history-bytes 256MiB`,
