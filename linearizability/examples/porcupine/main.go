@@ -7,6 +7,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"html"
 	"maps"
 	"os"
 	"slices"
@@ -96,5 +97,7 @@ func registers(initial history.Value) porcupine.Model {
 			o := input.(*history.Operation)
 			return o.KeyedCall() + " → " + o.Result()
 		},
+		// The page inserts this text as HTML.
+		DescribeState: func(state any) string { return html.EscapeString(fmt.Sprint(state)) },
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/anishathalye/porcupine"
+	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/stretchr/testify/require"
 )
 
@@ -65,4 +66,10 @@ func TestConditionsStaleReadsAndRangesAreRefused(t *testing.T) {
 		_, err := check("../../testdata/bad/"+name+".jsonl", filepath.Join(t.TempDir(), "page.html"))
 		require.ErrorContains(t, err, "use `lockstep check`", name)
 	}
+}
+
+func TestAValueIsNoMarkupInATooltip(t *testing.T) {
+	t.Parallel()
+	state := history.Value{Present: true, Data: "<b>"}
+	require.Contains(t, registers(history.Value{}).DescribeState(state), "&lt;b&gt;")
 }
