@@ -62,6 +62,9 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	row("check", "%s: %s of %s operations checked, on %s keys, in %v", r.Check.Verdict,
 		human.Thousands(r.Check.Checked), human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()),
 		roundDuration(r.CheckTook))
+	for _, reason := range slices.Sorted(maps.Keys(r.Check.Unchecked)) {
+		row("", "%s not checked: %s", human.Thousands(r.Check.Unchecked[reason]), reason)
+	}
 	row("porcupine", "%s", r.Check.DescribePorcupine())
 	for _, c := range r.Checks() {
 		row(c.Name, "%s: %s", c.Verdict, c.Detail)
