@@ -25,6 +25,10 @@ const (
 
 // consultPorcupine compares the verdict of the fast checker with that of porcupine. If the fast
 // checker has none, porcupine decides.
+//
+// Porcupine's budget counts steps and bytes instead of time, so that a seed keeps its verdict. If
+// the budget ends, the fast checker's verdict counts, even a partial one. Otherwise most long
+// histories with stale reads and without revisions would be undecided.
 func (k *keyCheck) consultPorcupine(part history.Partition) {
 	r := &k.result
 	fast := r.Verdict

@@ -284,7 +284,8 @@ func (w *World) electionTimeout() int64 {
 }
 
 // fail ends the run with a failure of the named check. Only the first failure is kept. See
-// contradictionChecker for the runs in which most checks are off.
+// contradictionChecker for the runs in which most checks are off. The timeline highlights what
+// the message names in forms such as "n3", "entry 71" and "revision 9".
 func (w *World) fail(kind, format string, args ...any) {
 	if w.failure == nil && (!w.contradictions.lost || kind == "contradiction" || kind == "fatal" || kind == "start") {
 		w.failure = &Failure{Kind: kind, Message: w.nameSuccessors(fmt.Sprintf(format, args...)), At: w.now}

@@ -1,6 +1,7 @@
 package sim
 
-// actor is a simulated client of any kind, as the event loop sees it.
+// actor is a simulated client of any kind, as the event loop sees it. A new kind implements
+// actor, embeds rpcClient, and is added in newWorld.
 type actor interface {
 	// start schedules the client's first events.
 	start()

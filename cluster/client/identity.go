@@ -19,7 +19,8 @@ import (
 // for its members before it first uses the node. gRPC or a proxy may later connect the address to
 // another node unnoticed, so each call and stream also carries the identity, for the node to check.
 
-// instancesHeader is the name of the gRPC metadata that carries the cluster's identity.
+// instancesHeader is the name of the gRPC metadata that carries the cluster's identity. That
+// consists of instance ids, since two clusters may have the same name, node ids and addresses.
 const instancesHeader = "lockstep-instances"
 
 var errForeignNode = status.Error(codes.Unavailable, "the node at this address belongs to another cluster")

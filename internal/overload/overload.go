@@ -12,7 +12,8 @@
 package overload
 
 const (
-	// WaitNanos is how long a write may wait in the queue during overload.
+	// WaitNanos is how long a write may wait in the queue during overload. It is short,
+	// because the write must then still cross the link after another batch.
 	WaitNanos   = 500_000_000
 	windowNanos = 1_000_000_000
 	// badWindowsMin is in how many consecutive windows callers must give up. A pause of the queue

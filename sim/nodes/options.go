@@ -25,6 +25,8 @@ the same sources, release of Go and kind of CPU.
 
 Without flags, random seeds run on all CPUs for a minute, or until one fails. A failure is shrunk
 for up to a minute. The failed seed, or else the last one, is saved in reports/sim-nodes/last.
+There, "=== FAILED" in merged.log marks the moment of a violation, if the check knows it. After a
+panic, stderr.txt has the stacks.
 
 Exit codes: 0 passed; 1 a seed failed, or a planted bug was missed; 2 interrupted, or the one run
 of --seed or --plan was not fully checked; 64 wrong flags; 65 the plan can't be read; 69 this

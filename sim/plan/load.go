@@ -6,6 +6,9 @@ import "fmt"
 // At until the end of the phase with faults. Each put has Clients.Padding and a single attempt.
 // Meanwhile the leader must stay, and all puts must succeed unless Capacity is set. So the plan's
 // faults must spare the leader and a quorum in that time, except for slowing them.
+//
+// A seed derives the goals, such as CatchUp, from the plan's rates. If you change a rate, change
+// the goals too.
 type Load struct {
 	At Duration `yaml:"at,omitempty"`
 	// Every is the time between two bursts of Burst puts. With 0 there is no such client.

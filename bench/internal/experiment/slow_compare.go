@@ -10,12 +10,13 @@ import (
 	"github.com/lockstepdb/lockstep/internal/harness/syncdelay"
 )
 
-// slowCompare is `slowbench compare`: `bench compare` with slow disks, links or clients.
+// slowCompare is `slowbench compare`: `bench compare` with slow disks, links or clients. With
+// either delay, the nodes reach each other through proxies in the load generator's process.
 func slowCompare(t *testbed) subcommand {
 	c, f := compare(t), t.flags
 	f.StringVar(&t.binary, "binary", "bin/lockstep", "the lockstep binary of a SUBJECT that names none")
 	f.DurationVar(&t.model.Pause, "pause", 0, "how long each worker waits between its operations")
-	f.DurationVar(&t.syncDelay, "sync-delay", 0, "added to every sync of every node")
+	f.DurationVar(&t.syncDelay, "sync-delay", 0, "added to every sync of every node (Linux only)")
 	f.DurationVar(&t.roundTrip, "round-trip", 0, "added between the nodes, but not to their clients")
 	f.BoolVar(&t.atFollower, "at-follower", false, "give the clients only the address of one follower")
 	return subcommand{func() error {

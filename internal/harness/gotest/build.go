@@ -2,6 +2,12 @@
 //
 // [Build] compiles the tests with the runtime of package overlay, and [Search.Run] starts a process
 // for each test and seed. The runtime's side is in overlay's _added/runtime/sim_testing.go.
+//
+// Complete nodes redirect net.Dial to a simulated network. A test's network is simulated at the
+// system calls instead, because tests rely on types such as *net.TCPConn.
+//
+// testing/synctest has virtual time too, but no seed and no sockets. gosim and detsim run Go tests
+// from seeds by rewriting their source.
 package gotest
 
 import (

@@ -33,6 +33,10 @@ A SUBJECT is a way to use a store: [NAME=]DRIVER[@WHERE]. Without WHERE the comm
 running store, or what starts one: another lockstep binary, or the command for a node of another store, as for ` + "`lockstep chaos`" + `.
 A running store keeps the keys that are written. They are new, with a prefix that is printed first.
 
+A note warns you if most of the p99 is the load generator's own delay. In the result files, a latency of about 9.2e18 ns means "unbounded":
+the percentile falls among the operations that failed or were dropped. The JSON field engines names the Raft library of each Lockstep,
+except for a running store that is reached through etcd's API.
+
 Exit codes: 0 complete; 1 a store did not start, a node exited, or --check found a violation; 2 interrupted, or the load generator ran out
 of sockets; 3 a bound was missed, or reads did not find keys that were written before the run.
 
@@ -113,6 +117,7 @@ It exits with code 3 if no rate passes, or if the highest is below --throughput-
 		Args:  cli.Args(1, -1),
 		Long: `Measure several stores in turns, so that all have the same conditions: A B C, C B A, and so on. It prints medians, their ratio to those
 of the first store, and which differences may be chance. Then it prints the geometric mean of the rounds' ratios, with its 95% interval.
+In JSON these are paired_ratio, paired_low and paired_high.
 
 It exits with code 3 if a store is slower than the first by more than --slower-max and more than chance. That compares throughput, or with
 --rate the p99, in which failed and dropped operations count as the slowest.`,

@@ -47,6 +47,8 @@ and shrink it. The plan (all faults and operations), trace and timeline of a fai
 --out. If no seed fails, the last one is saved in DIR/last. DIR/index.html sums up the run, and links to the timelines of the failures and
 of an eventful seed. One seed in 16 runs twice, to verify that both runs are the same.
 
+Next to a failed seed's trace.txt, related.txt has only the events that concern the failure.
+
 --seed runs one seed in this process. --plan runs a plan from a file, and saves the run in DIR/plan. ` + "`lockstep sim plan`" + ` prints a seed's
 plan, which you can edit.
 

@@ -33,6 +33,9 @@ slow the machine is, and all random numbers, so a failure can be replayed exactl
 Each test gets one seed after another until it fails. Seed 0 is a calm machine. A test that uses what is not simulated, such as a child
 process or statistics of memory, is reported as not checked. What follows -- goes to ` + "`go test`" + `.
 
+A failure is run twice, and reported as not repeatable if the runs differ. Tests that use testing/synctest also run. The patched files of
+Go's runtime are kept in ~/.cache/lockstep; your module and your Go are not changed.
+
 Exit codes: 0 the tests that were checked passed; 1 a seed failed; 2 interrupted, nothing was checked, a test was ended at a limit, or
 --match found only other failures; 64 wrong flags; 65 the tests can't be built; 69 this platform or release of Go is not
 supported.`,
