@@ -25,8 +25,10 @@ type Guard struct {
 type Sight struct {
 	Bug string
 	// Seen is set if the bug caused a failure.
-	Seen bool
-	Kind string // the check that failed
+	Seen    bool
+	Kind    string // the check that failed
+	Message string // what that check reported
+	Binary  string // the binary that ran the plan
 	// Seed is the seed under which the plan failed. The field Own is set if that is the seed in the
 	// plan's file. Any change of the code can shift random draws, such as the arrival times of
 	// messages, so a plan may need another seed.
@@ -119,6 +121,7 @@ func (g *Guard) check(ctx context.Context, b *Bug) (Sight, error) {
 		return s, nil
 	}
 	s.Seen, s.Kind, s.Seed, s.Own = true, f.Kind, seed, seed == p.Seed
+	s.Message, s.Binary = f.Message, v.Binary
 	return s, nil
 }
 

@@ -44,7 +44,9 @@ func (w *Woven) Wake(ctx context.Context, b *Bug) (Victim, error) {
 	return Victim{Binary: binary}, err
 }
 
-func newWoven(dir string) *Woven {
+// NewWoven returns a Woven that has no shared binary yet, so Wake builds one for each bug in dir.
+// Such a binary needs no environment variable.
+func NewWoven(dir string) *Woven {
 	return &Woven{dir: dir, numbers: map[string]int{}, unmergeable: map[string]error{}}
 }
 
@@ -62,7 +64,7 @@ func BuildMutants(ctx context.Context, bugs []Bug, dir string) (*Woven, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := newWoven(dir)
+	w := NewWoven(dir)
 	own, engine, err := w.merge(bugs, root, raft)
 	if err != nil {
 		return nil, err

@@ -3,16 +3,20 @@ package main
 import (
 	"context"
 	"fmt"
+	"os"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/lockstepdb/lockstep/sim/bugs"
+	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 
 // checkPlans returns an error unless each bug's regression plan still shows the bug.
-func checkPlans(ctx context.Context, o *options, selected []bugs.Bug) error {
+func checkPlans(ctx context.Context, o *options, selected []bugs.Bug) ([]bugs.Sight, error) {
 	sights, err := runPlans(ctx, o, selected)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	unseen := 0
 	for i := range sights {
@@ -21,10 +25,42 @@ func checkPlans(ctx context.Context, o *options, selected []bugs.Bug) error {
 		}
 	}
 	if unseen > 0 {
-		return fmt.Errorf("%d of %d bugs are not seen any more; `make sim-bugs ARGS=-renew` finds new plans",
+		return nil, fmt.Errorf("%d of %d bugs are not seen any more; `make sim-bugs ARGS=-renew` finds new plans",
 			unseen, len(selected))
 	}
-	return nil
+	return sights, nil
+}
+
+// plantedBinary is where explainBug keeps its binary.
+const plantedBinary = "bin/lockstep-planted"
+
+// explainBug is checkPlans for one bug. It also prints the bug, the failure, and how to replay it.
+func explainBug(ctx context.Context, o *options, b bugs.Bug) error {
+	out := terminal.NewWriter(os.Stdout)
+	fmt.Fprintf(out, "bug       %s\n", b.Title)
+	fmt.Fprintln(os.Stderr, "building a binary with this bug, for up to a minute")
+	// The directory is next to plantedBinary, so that a rename can move the binary.
+	dir := fmt.Sprintf("bin/_planted-%d", os.Getpid())
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	o.trial.Woven = bugs.NewWoven(dir)
+	sights, err := checkPlans(ctx, o, []bugs.Bug{b})
+	if err != nil || sights[0].Binary == "" {
+		return err
+	}
+	s, file := sights[0], o.plansDir+"/"+b.Name+".yaml"
+	fmt.Fprintf(out, "\nfailure   %s\n", s.Message)
+	if s.Kind == fleet.Panic {
+		fmt.Fprintln(out, "note      a failed assertion states what should have been true")
+	}
+	fmt.Fprintln(out, "\nTo replay the failure and save its timeline:")
+	if !s.Own {
+		fmt.Fprintf(out, "set `seed: %d` in the plan, and run\n", s.Seed)
+	}
+	fmt.Println(plantedBinary, "sim --plan", quote.Word(file))
+	return os.Rename(s.Binary, plantedBinary)
 }
 
 // runPlans runs each bug's regression plan and prints the result.

@@ -5,7 +5,8 @@
 // bug. With -count, or any flag that implies it, it measures the CPU time and the seeds until the
 // simulator finds each bug, and exits with code 1 if one is not found.
 //
-// Arguments restrict it to the bugs with those names.
+// Arguments restrict it to the bugs with those names. For a single name it also prints the bug and
+// the failure, and keeps a binary that replays the failure.
 package main
 
 import (
@@ -108,6 +109,9 @@ func run(ctx context.Context) error {
 	if selected, err = selectPart(selected, o.part); err != nil {
 		return err
 	}
+	if len(flag.Args()) == 1 && len(selected) == 1 && !o.count && !o.renew {
+		return explainBug(ctx, &o, selected[0])
+	}
 	dir, err := os.MkdirTemp("", "lockstep-bugs-")
 	if err != nil {
 		return err
@@ -127,5 +131,6 @@ func run(ctx context.Context) error {
 	case o.renew:
 		return renewPlans(ctx, &o, selected, len(flag.Args()) > 0)
 	}
-	return checkPlans(ctx, &o, selected)
+	_, err = checkPlans(ctx, &o, selected)
+	return err
 }

@@ -1,4 +1,4 @@
-# With the bug compaction-within-an-entry of sim/bugs (a leader compacts the history by the state of a partly applied entry)
+# With the bug compaction-within-an-entry of sim/bugs (a leader decides how much of the store's history to compact while an entry is only partly applied)
 # this run fails the check "memory".
 version: 1
 seed: 71007604

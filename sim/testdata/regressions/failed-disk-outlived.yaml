@@ -1,4 +1,4 @@
-# With the bug failed-disk-outlived of sim/bugs (a node whose disk failed while it wrote a snapshot keeps running, and can never take another)
+# With the bug failed-disk-outlived of sim/bugs (a node keeps running after its disk failed during a snapshot, and never catches up)
 # this run fails the check "disk".
 version: 1
 seed: 3

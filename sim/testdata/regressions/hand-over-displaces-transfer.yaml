@@ -1,4 +1,4 @@
-# With the bug hand-over-displaces-transfer of sim/bugs (a leader whose disk hangs forgets the request for a transfer that waits)
+# With the bug hand-over-displaces-transfer of sim/bugs (a leader whose disk hangs starts its own leader transfer, and never answers a waiting request for one)
 # this run fails the check "panic".
 version: 1
 seed: 1

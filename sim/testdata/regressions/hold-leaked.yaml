@@ -1,4 +1,4 @@
-# With the bug hold-leaked of sim/bugs (the file of a snapshot that arrived twice and was taken once is held permanently, and no other is received any more)
+# With the bug hold-leaked of sim/bugs (a node that receives the same snapshot twice never releases its file, and then accepts no further snapshot)
 # this run fails the check "bounds".
 version: 1
 seed: 25

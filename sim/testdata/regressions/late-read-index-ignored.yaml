@@ -1,4 +1,4 @@
-# With the bug late-read-index-ignored of sim/bugs (the answer to a round that was repeated releases no read)
+# With the bug late-read-index-ignored of sim/bugs (a node ignores the answer to a ReadIndex request that it has retried, so no read completes on a slow network)
 # this run fails the check "promptness".
 version: 1
 seed: 2

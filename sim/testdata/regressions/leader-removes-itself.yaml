@@ -1,4 +1,4 @@
-# With the bug leader-removes-itself of sim/bugs (a leader of two commits its own removal, and the other one needs its vote to learn of it)
+# With the bug leader-removes-itself of sim/bugs (the leader of two voters commits its own removal, and the remaining voter still needs its vote to be elected)
 # this run fails the check "panic".
 version: 1
 seed: 9

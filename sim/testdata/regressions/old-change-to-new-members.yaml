@@ -1,4 +1,4 @@
-# With the bug old-change-to-new-members of sim/bugs (a change of members that still waited is made once more to those of a received snapshot)
+# With the bug old-change-to-new-members of sim/bugs (a follower keeps applying old entries, including membership changes, while it installs a snapshot)
 # this run fails the check "panic".
 version: 1
 seed: 66

@@ -1,4 +1,4 @@
-# With the bug own-removal-buried of sim/bugs (a new leader of two adds to its log behind its own removal, and the other one is never elected)
+# With the bug own-removal-buried of sim/bugs (a new leader of two voters appends entries after its own removal, so the other voter can never be elected)
 # this run fails the check "panic".
 version: 1
 seed: 150

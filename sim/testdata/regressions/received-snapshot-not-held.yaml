@@ -1,4 +1,4 @@
-# With the bug received-snapshot-not-held of sim/bugs (newer snapshots drive the file of one out whose mark is about to be written)
+# With the bug received-snapshot-not-held of sim/bugs (a node deletes a received snapshot's file when newer ones arrive, although its log is about to refer to that file)
 # this run fails the check "panic".
 version: 1
 seed: 1

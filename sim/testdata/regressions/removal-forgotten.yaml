@@ -1,4 +1,4 @@
-# With the bug removal-forgotten of sim/bugs (who is left of two forgets in a crash that the other one is gone, and waits for its vote)
+# With the bug removal-forgotten of sim/bugs (a voter applies the only other voter's removal before the commit index is durable, forgets it in a crash, and waits for that voter's vote)
 # this run fails the check "durability".
 version: 1
 seed: 8

@@ -1,4 +1,4 @@
-# With the bug removal-undone of sim/bugs (a start removes a segment, and a loss of power brings it back, before a hole)
+# With the bug removal-undone of sim/bugs (recovery deletes a log segment without syncing the directory, so a power loss can bring it back and leave a gap in the log)
 # this run fails the check "panic".
 version: 1
 seed: 1

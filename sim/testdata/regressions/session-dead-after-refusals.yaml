@@ -1,5 +1,5 @@
-# With the bug session-dead-after-refusals of sim/bugs (a session does not outlive more refused writes in a row than its window holds)
-# this life fails the check "replay".
+# With the bug session-dead-after-refusals of sim/bugs (the store rejects all writes of a session once refused writes have left a large gap in its sequence numbers)
+# this run fails the check "replay".
 version: 1
 seed: 611
 profile: standard

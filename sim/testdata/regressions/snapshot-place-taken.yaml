@@ -1,4 +1,4 @@
-# With the bug snapshot-place-taken of sim/bugs (a snapshot whose last bytes found no room is given up, and none of the same mark can ever be written)
+# With the bug snapshot-place-taken of sim/bugs (a node does not discard a snapshot whose last write failed, so it can never write that snapshot again)
 # this run fails the check "snapshot".
 version: 1
 seed: 171

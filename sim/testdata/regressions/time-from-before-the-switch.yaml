@@ -1,4 +1,4 @@
-# With the bug time-from-before-the-switch of sim/bugs (the first leases also lose the time that passed before the state had any)
+# With the bug time-from-before-the-switch of sim/bugs (a leader charges the first lease for time that passed before the upgrade that introduced leases)
 # this run fails the check "lease".
 version: 1
 seed: 184

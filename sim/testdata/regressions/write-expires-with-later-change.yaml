@@ -1,4 +1,4 @@
-# With the bug write-expires-with-later-change of sim/bugs (a write that follows a later change of members in the log expires only with that change)
+# With the bug write-expires-with-later-change of sim/bugs (a write times out late if a membership change with a later deadline precedes it in the log)
 # this run fails the check "panic".
 version: 1
 seed: 882
