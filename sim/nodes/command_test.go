@@ -134,7 +134,9 @@ func TestAFailureWithoutTheBugDoesNotCount(t *testing.T) {
 	planted := program{binary: healthy.binary, env: []string{"BUG=on"}, bug: "bug"}
 	b, err := c.findBug(t.Context(), planted, healthy)
 	require.NoError(t, err)
-	assert.Equal(t, bugSearch{Name: "bug", Check: "leak", Seed: 4, Seeds: 4, CPU: b.CPU, Unrelated: []uint64{2}}, b)
+	assert.Equal(t, bugSearch{
+		Name: "bug", Check: "leak", Seed: 4, Seeds: 4, CPU: b.CPU, Unrelated: []uint64{2}, failure: "leak: x",
+	}, b)
 }
 
 func TestAnInterruptedRunIsNoFailure(t *testing.T) {

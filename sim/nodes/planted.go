@@ -26,6 +26,7 @@ type bugSearch struct {
 	CPU   time.Duration `json:"cpu_ns"`
 	// Unrelated lists the seeds that also fail without the bug.
 	Unrelated []uint64 `json:"unrelated,omitempty"`
+	failure   string   // the first failure of Seed
 }
 
 // bugNames returns the names of the engine's bugs. A file's name is like 07-name.diff.
@@ -145,7 +146,12 @@ func (c *command) findPlantedBugs(ctx context.Context) error {
 		}
 		c.printf("%-*s  %-20s %6d %7.1f  %s\n", width, b.Name, check, b.Seeds, b.CPU.Seconds(), seed)
 	}
-	c.printf("\nreplay one with %s ARGS=\"--bugs BUG --seed SEED\"\n", selectedEngine().make)
+	replay := "--bugs BUG --seed SEED"
+	if found, _ := bugs.Find(c.bugs); len(found) == 1 && len(missed) == 0 {
+		c.printWrapped("\nbug       %s\nfailure   %s\n", found[0].Title, s.Bugs[0].failure)
+		replay = fmt.Sprintf("--bugs %s --seed %d", found[0].Name, s.Bugs[0].Seed)
+	}
+	c.printf("\nreplay one with %s ARGS=%q\n", selectedEngine().make, replay)
 	if len(missed) > 0 {
 		c.printVerdict("FAILED: %d of %s missed: %s", len(missed), human.Count(len(planted), "planted bug"),
 			strings.Join(missed, ", "))
@@ -176,7 +182,7 @@ func (c *command) findBug(ctx context.Context, planted, healthy program) (bugSea
 			}
 			for _, check := range r.checks() {
 				if !slices.Contains(control.checks(), check) {
-					b.Check, b.Seed = check, r.seed
+					b.Check, b.Seed, b.failure = check, r.seed, r.Failures[0]
 					return b, nil
 				}
 			}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/lockstepdb/lockstep/sim/bugs"
@@ -86,8 +87,8 @@ func runPlans(ctx context.Context, o *options, selected []bugs.Bug) (sights []bu
 		count[verdict]++
 		fmt.Printf("%-9s %-34s %s\n", verdict, s.Bug, why)
 	}
-	fmt.Printf("%d bugs: %d seen, %d excused, %d not seen, in %.0f s\n",
-		len(sights), count["seen"], count["excused"], count["NOT SEEN"], time.Since(began).Seconds())
+	fmt.Printf("%s: %d seen, %d excused, %d not seen, in %.0f s\n", human.Count(len(sights), "bug"),
+		count["seen"], count["excused"], count["NOT SEEN"], time.Since(began).Seconds())
 	return sights, nil
 }
 
