@@ -268,8 +268,8 @@ groups:
       # because they hold a revision for too long or list keys too slowly. Let them list fewer keys,
       # or keep a longer history with `lockstep kv limits`.
       #
-      # If `lockstep_kv_history_bytes` is at its limit, raise `--history-spare-bytes`, or give the
-      # nodes more memory. Otherwise, raise `--history-time`.
+      # If `lockstep_kv_history_bytes` has reached `lockstep_kv_history_limit_bytes`, raise
+      # `--history-spare-bytes`, or give the nodes more memory. Otherwise, raise `--history-time`.
       - alert: LockstepHistoryTooShort
         expr: sum by (namespace, job) (rate(lockstep_request_failures_total{reason="compacted"}[5m])) > 0.1
         for: 10m
