@@ -292,7 +292,9 @@ func (f *coordinator) saveRun(d *workerPair, first Report, dir string) (Failure,
 		}
 	}
 	if err == nil && failure.Kind == Determinism {
-		err = locateDivergence(func(t Task) (Report, error) { return d.main.run(f.ctx, t) }, task, &failure)
+		runOther := func(t Task) (Report, error) { return d.other.run(f.ctx, t) }
+		runMain := func(t Task) (Report, error) { return d.main.run(f.ctx, t) }
+		err = locateDivergence(runOther, runMain, task, &failure)
 	}
 	failure.Detail = ""
 	return failure, err

@@ -67,6 +67,9 @@ type Recording struct {
 	Version string
 	// Note is a comment for the first line of the plan, if File is empty.
 	Note string
+	// Divergence, if not empty, is how two earlier runs of the plan differed. The saved pages then
+	// show that failure, even if this run passes.
+	Divergence string
 	// Simulator runs the plan; nil means sim.Run.
 	Simulator Simulator
 }
@@ -180,6 +183,8 @@ func (r *Recording) writeReports(h *history.History, result *Report, events *tim
 	}
 	if f := result.Failure; f != nil {
 		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}
+	} else if r.Divergence != "" {
+		in.Failure = &timeline.Failure{Kind: Determinism, Message: r.Divergence, At: result.Simulated}
 	}
 	if len(r.Plan.User.Clients) == 0 { // the calls of a user's clients are in no history
 		if err := r.writeHistory(h, &in); err != nil {

@@ -62,6 +62,18 @@ func TestWhatIsKeptIsTheRun(t *testing.T) {
 	require.Contains(t, string(page), `data-copy="check again 4"`)
 }
 
+func TestThePagesOfANondeterministicSeedShowNoPass(t *testing.T) {
+	task := Task{Seed: 4, Profile: "quiet", Keep: t.TempDir()}
+	failure, err := Simulator(nil).Repeat(task, Report{TraceHash: 1})
+	require.NoError(t, err)
+	require.Equal(t, Determinism, failure.Kind)
+	for _, name := range []string{PageName, LanesName, filepath.Join(AgainName, LanesName)} {
+		page, err := os.ReadFile(filepath.Join(task.Keep, name))
+		require.NoError(t, err)
+		require.Regexp(t, `(?s)class="verdict" data-standing="bad".* failed</h1>.*two courses`, string(page), name)
+	}
+}
+
 // The plan of a file stays as its author wrote it.
 func TestAGivenPlanIsKeptAsItIs(t *testing.T) {
 	dir := t.TempDir()

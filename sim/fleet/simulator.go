@@ -41,17 +41,21 @@ func (s Simulator) Repeat(task Task, first Report) (*Failure, error) {
 	if failure == nil || task.Keep == "" {
 		return failure, nil
 	}
-	return failure, locateDivergence(s.RunSeed, task, failure)
+	return failure, locateDivergence(s.RunSeed, s.RunSeed, task, failure)
 }
 
 // locateDivergence repeats a nondeterministic task with a trace, and adds the first differing line
-// to the failure. The first trace is in the run's directory, and the second goes into its
-// subdirectory AgainName.
-func locateDivergence(run Runner, task Task, failure *Failure) error {
+// to the failure. The first run is saved in the task's directory, with pages that show the failure,
+// and the second in its subdirectory AgainName.
+func locateDivergence(runFirst, runSecond Runner, task Task, failure *Failure) error {
+	task.Divergence = failure.Message
+	if _, err := runFirst(task); err != nil {
+		return err
+	}
 	again := task
 	again.Keep = filepath.Join(task.Keep, AgainName)
 	for range divergenceTries {
-		if _, err := run(again); err != nil {
+		if _, err := runSecond(again); err != nil {
 			return err
 		}
 		line, at, err := diffTraceFiles(filepath.Join(task.Keep, TraceName), filepath.Join(again.Keep, TraceName))

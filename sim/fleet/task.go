@@ -37,6 +37,8 @@ type Task struct {
 	Check string `json:"check,omitempty"`
 	// Note is a comment for the first line of the saved plan.
 	Note string `json:"note,omitempty"`
+	// Divergence is how two earlier runs of the task differed; see Recording.
+	Divergence string `json:"divergence,omitempty"`
 }
 
 // Runner runs a task in the current process.
@@ -55,7 +57,7 @@ func (s Simulator) RunSeed(task Task) (Report, error) {
 	if task.Keep != "" {
 		return (&Recording{
 			Plan: p, Dir: task.Keep, Replay: task.Replay, Version: task.Version, Note: task.Note, Check: task.Check,
-			Reseed: task.Reseed, Simulator: s,
+			Reseed: task.Reseed, Simulator: s, Divergence: task.Divergence,
 		}).Run()
 	}
 	o := sim.Options{Reseed: task.Reseed}

@@ -54,6 +54,10 @@ func (c *command) saveReport(ctx context.Context, r *result) (err error) {
 			return err
 		}
 	}
+	if slices.Contains(r.checks(), repeatCheck) { // the pages of one run could show a pass
+		os.Remove(filepath.Join(r.reportDir, outcome.ReportFile))
+		os.Remove(filepath.Join(r.reportDir, outcome.CheckFile))
+	}
 	if len(r.stderr) == 0 {
 		return nil
 	}

@@ -154,6 +154,9 @@ func checkRun(kind string) (ownRun, error) {
 	}
 	all, failure, err := check("--html", page, "--junit", junit, last)
 	if r.Failed { // whatever the history shows; a failed run may have none
+		if err == nil && all[0].Verdict == verdict.Violation.String() {
+			r.Porcupine = all[0].describePorcupine()
+		}
 		return r, nil
 	}
 	if err != nil {

@@ -31,6 +31,8 @@ func (s *settings) writeReports(r *run.Result, dir string) error {
 	}
 	if len(r.Failures) > 0 {
 		checked.RunFailure = r.Failures[0]
+	} else if r.Verdict() == run.TooSlow {
+		checked.RunFailure = formatVerdict(r)
 	}
 	return errors.Join(
 		rundir.WriteFile(filepath.Join(dir, "report.html"), func(w io.Writer) error { return report.HTML(w, checked) }),

@@ -12,7 +12,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
-	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/spf13/cobra"
 )
 
@@ -108,7 +107,7 @@ func (l *OutageLog) print(e outageEvent, text string) {
 		_ = json.NewEncoder(l.out).Encode(e)
 		return
 	}
-	fmt.Fprintln(terminal.NewWriter(l.out), exit.OneLine(text))
+	fmt.Fprintln(l.out, exit.OneLine(text))
 }
 
 // ShouldRetry reports whether a long-running command should repeat a failed call. That is the case

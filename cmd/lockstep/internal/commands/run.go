@@ -11,7 +11,6 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
-	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 )
 
 // Main runs the command line of this process, and exits.
@@ -49,8 +48,7 @@ func Run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 	// An error without text only carries an exit code. `lockstep lock` returns such an error to
 	// pass on the exit code of its child process.
 	if err != nil && err.Error() != "" {
-		text := "lockstep: " + cli.AdaptHints(c, exit.OneLine(cli.TrimErrorPrefix(err).Error()))
-		fmt.Fprintln(root.ErrOrStderr(), terminal.Wrap(text, terminal.Columns(errs)))
+		fmt.Fprintf(root.ErrOrStderr(), "lockstep: %s\n", cli.AdaptHints(c, exit.OneLine(cli.TrimErrorPrefix(err).Error())))
 	}
 	return int(exit.CodeOf(err))
 }

@@ -19,7 +19,6 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/linequeue"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
-	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/spf13/cobra"
 )
 
@@ -103,11 +102,7 @@ func runKeeper(c *cobra.Command, s settings) error {
 	// queued. SIGPIPE is caught instead of ignored, because the user's command would inherit an
 	// ignored signal.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-	stderr := c.ErrOrStderr()
-	if !cli.WantsJSON(c) {
-		stderr = terminal.NewWriter(stderr)
-	}
-	errs := linequeue.New(stderr)
+	errs := linequeue.New(c.ErrOrStderr())
 	c.Root().SetErr(errs)
 
 	// Outages are reported only while waiting for the lock. Afterwards stderr belongs to the

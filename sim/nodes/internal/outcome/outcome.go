@@ -13,6 +13,7 @@ const (
 	PlanFile   = "plan.yaml"
 	LogFile    = "merged.log" // of all nodes and the faults, in the order of virtual time
 	ReportFile = "index.html"
+	CheckFile  = "report.html" // the linearizability checker's page
 )
 
 // Outcome is the last line of that process's standard output, as JSON.

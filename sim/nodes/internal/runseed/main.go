@@ -212,6 +212,6 @@ func writeReports(r *run.Result, failures []string) error {
 		r.Failures = failures
 	}
 	return errors.Join(
-		rundir.WriteFile("report.html", func(w io.Writer) error { return report.HTML(w, checked) }),
+		rundir.WriteFile(outcome.CheckFile, func(w io.Writer) error { return report.HTML(w, checked) }),
 		rundir.WriteFile(outcome.ReportFile, func(w io.Writer) error { return chaosreport.HTML(w, r) }))
 }
