@@ -174,16 +174,17 @@ cover: ## measure how much of the code the quick Go tests run
 ##@ Measure
 
 # ARGS="--workload b --workers 16"
-# Without ARGS, the load test of shrtyk/kv-store comes first, at a rate that two slow CPUs sustain.
-# It has no bounds, and --in-flight limits its sockets, so that a busy machine does not fail it.
 # The baseline of the comparison is etcd with calls spread over its nodes, as its Go client sends them.
+# Without ARGS, the load test of shrtyk/kv-store follows, at a rate that two slow CPUs sustain.
+# It has no bounds, and --in-flight limits its sockets, so that a busy machine does not fail it.
 bench: build ## measure throughput and latency; with etcd after `make peers` (3 min)
-ifeq ($(strip $(ARGS)),)
-	@echo "1 of 2: kv-store's load test, HTTP at a fixed rate" >&2
-	@$(LOCKSTEP) bench run lockstep-http --workload mixed --rate 1500 --arrivals even --in-flight 500 --keys 1000 --for 5s --warmup 1s --out reports/bench-open
-	@echo; echo "2 of 2: the highest throughput of puts, for each driver" >&2
-endif
+	@$(if $(strip $(ARGS)),,echo "1 of 2: the highest throughput of puts, for each store and API" >&2)
 	@$(LOCKSTEP) bench compare $$(if [ -x bin/peers/etcd ]; then echo etcd etcd-leader lockstep-etcd lockstep-grpc; else echo lockstep-grpc lockstep-etcd; fi) lockstep-stream lockstep-http noop-grpc --keys 20000 --for 2s --warmup 500ms $(ARGS)
+ifeq ($(strip $(ARGS)),)
+	@echo; echo "2 of 2: kv-store's load test, HTTP at a fixed rate" >&2
+	@$(LOCKSTEP) bench run lockstep-http --workload mixed --rate 1500 --arrivals even --in-flight 500 --keys 1000 --for 5s --warmup 1s --out reports/bench-open
+	@echo "the comparison of part 1 is in reports/bench/last/index.html" >&2
+endif
 	@if [ ! -x bin/peers/etcd ]; then echo 'etcd is not built; to compare with it, run `make peers` and then `make bench`' >&2; fi
 
 # ARGS="lockstep-grpc etcd --rounds 5 --kill-max 1s"
