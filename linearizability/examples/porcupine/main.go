@@ -1,5 +1,6 @@
 // Command porcupine is an example: it checks a history of puts, gets and deletes with porcupine
 // alone, and writes porcupine's own visualization. Its model checks values, but no revisions.
+// With many concurrent clients on one key, the search can take gigabytes of memory.
 //
 //	go run ./linearizability/examples/porcupine history.jsonl porcupine.html
 package main
@@ -10,6 +11,7 @@ import (
 	"html"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -19,7 +21,7 @@ import (
 )
 
 func main() {
-	if len(os.Args) != 3 {
+	if len(os.Args) != 3 || filepath.Ext(os.Args[2]) != ".html" {
 		fmt.Fprintln(os.Stderr, "usage: go run ./linearizability/examples/porcupine HISTORY.jsonl PAGE.html")
 		os.Exit(1)
 	}
@@ -28,8 +30,11 @@ func main() {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(1)
 	}
-	verdicts := map[porcupine.CheckResult]string{porcupine.Ok: "linearizable", porcupine.Illegal: "not linearizable",
-		porcupine.Unknown: "undecided: porcupine ran out of time, so record fewer concurrent clients"}
+	verdicts := map[porcupine.CheckResult]string{
+		porcupine.Ok:      "the values are linearizable (revisions are not checked)",
+		porcupine.Illegal: "not linearizable",
+		porcupine.Unknown: "undecided: porcupine ran out of time, so record fewer concurrent clients",
+	}
 	fmt.Printf("%s; see %s\n", verdicts[result], os.Args[2])
 	if result != porcupine.Ok {
 		os.Exit(1)
