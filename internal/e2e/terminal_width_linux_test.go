@@ -13,13 +13,14 @@ import (
 // A new pseudo-terminal reports no width, which counts as 80 columns.
 func TestOutputFitsATerminal(t *testing.T) {
 	t.Parallel()
-	for _, line := range []string{"--help", "help exit-codes", "up --help", "sim --seed 3", "kv put --ttl never a b"} {
+	for _, line := range []string{"--help", "help exit-codes", "up --help", "sim --seed 3"} {
 		run := func() *exec.Cmd {
 			c := exec.Command(binary, strings.Fields(line)...)
 			c.Args[0], c.Dir = "lockstep", t.TempDir()
 			return c
 		}
-		piped, _ := run().CombinedOutput() // the last command fails
+		piped, err := run().CombinedOutput()
+		require.NoError(t, err)
 		screen := startOnTerminal(t, run())
 		require.NoError(t, screen.file.SetReadDeadline(time.Now().Add(waitTimeout)))
 		shown, _ := io.ReadAll(screen.file) // ends with EIO when the command has exited

@@ -63,7 +63,7 @@ func main() {
 		return
 	}
 	if err != nil && err != errFailed {
-		fmt.Fprintln(terminal.NewWriter(os.Stderr), "sim-nodes:", err)
+		fmt.Fprintln(os.Stderr, "sim-nodes:", err)
 	}
 	os.Exit(int(exit.CodeOf(err)))
 }

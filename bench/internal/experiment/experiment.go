@@ -124,14 +124,18 @@ func (e experiment[R]) report(t *testbed, rows []R, partial string, problem erro
 }
 
 // printTable prints a line for each row, after one with the headings unless all are empty. Columns
-// that don't fit the terminal continue in another table, which repeats the first column. A column
-// without a heading stays with the previous one.
+// that don't fit the terminal continue in another table, which repeats the columns that name a row.
+// A column without a heading stays with the previous one.
 func printTable[R any](t *testbed, rows []R, leftAligned bool, columns func(R) []column) {
 	if len(rows) == 0 {
 		return
 	}
-	all := columns(rows[0])
-	for from := 1; from < len(all); {
+	all, names := columns(rows[0]), 1
+	isRepeated := func(row R) bool { return columns(row)[0] == all[0] }
+	if len(all) > 2 && slices.ContainsFunc(rows[1:], isRepeated) {
+		names = 2 // such as a store and an operation
+	}
+	for from := names; from < len(all); {
 		text, end := "", from
 		for to := from + 1; to <= len(all); to++ {
 			if to < len(all) && all[to].heading == "" {
@@ -139,14 +143,14 @@ func printTable[R any](t *testbed, rows []R, leftAligned bool, columns func(R) [
 			}
 			wider := formatTable(rows, leftAligned, func(row R) []column {
 				c := columns(row)
-				return append(c[:1:1], c[from:to]...)
+				return slices.Concat(c[:names], c[from:to])
 			})
 			if text != "" && terminal.Wrap(wider, t.columns()) != wider {
 				break
 			}
 			text, end = wider, to
 		}
-		if from > 1 {
+		if from > names {
 			text = "\n" + text
 		}
 		fmt.Fprint(t.out, text)

@@ -180,5 +180,5 @@ func (t *testbed) printFooter() {
 	if t.columns() > 0 && len(t.subjects) > 2 { // the first line has scrolled off the screen
 		fmt.Fprintf(t.out, "\n%s\n", t.report.Headline)
 	}
-	fmt.Fprintf(t.out, "see %s\n", filepath.Join(t.dir, pageName))
+	fmt.Fprintf(t.unwrapped, "see %s\n", filepath.Join(t.dir, pageName))
 }

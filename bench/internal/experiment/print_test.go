@@ -63,3 +63,14 @@ func TestAWideTableContinuesBelowOnATerminal(t *testing.T) {
 	require.Equal(t, "        p50    \n  etcd  1ms  2×\n\n        p99    \n  etcd  9ms  3×\n", table(23))
 	require.Equal(t, table(23), table(5))
 }
+
+func TestAContinuedTableRepeatsWhatNamesItsRows(t *testing.T) {
+	t.Parallel()
+	var out strings.Builder
+	bed := testbed{settings: settings{out: &out, columns: func() int { return 20 }}}
+	printTable(&bed, []string{"backup", "list"}, true, func(during string) []column {
+		return []column{{"store", "etcd"}, {"during", during}, {"p50", "1ms"}, {"p99", "9ms"}}
+	})
+	_, second, _ := strings.Cut(out.String(), "\n\n")
+	require.Equal(t, strings.Fields("store during p99 etcd backup 9ms etcd list 9ms"), strings.Fields(second))
+}

@@ -74,6 +74,7 @@ type settings struct {
 	parentDir       string // of each run's directory
 	json            bool
 	out, errs       io.Writer
+	unwrapped       io.Writer  // out without wrapping, for a path that the user may copy
 	columns         func() int // the current width of out, or 0 if it is not a terminal
 }
 
@@ -89,6 +90,7 @@ func Define(name string, flags *pflag.FlagSet) func(ctx context.Context, command
 	c := subcommands[name](t)
 	return func(ctx context.Context, command string, out, errs io.Writer) error {
 		t.out, t.errs, t.line = out, errs, progress.NewLine(errs)
+		t.unwrapped = out
 		t.columns = func() int { return terminal.Columns(out) }
 		t.program = quote.Word(cmp.Or(t.binary, os.Args[0]))
 		err := t.complete(command)

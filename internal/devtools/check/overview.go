@@ -114,16 +114,16 @@ func (o *overview) note() string {
 	return ""
 }
 
-func (o *overview) print(out io.Writer) {
-	columns := min(cmp.Or(terminal.Columns(out), columnsMax), columnsMax)
+func (o *overview) print(w io.Writer) {
+	columns, out := min(cmp.Or(terminal.Columns(w), columnsMax), columnsMax), &strings.Builder{}
 	row := func(name, text string) {
 		if text != "" {
-			fmt.Fprintln(out, terminal.Wrap(fmt.Sprintf("  %-9s  %s", name, text), columns))
+			fmt.Fprintf(out, "  %-9s  %s\n", name, text)
 		}
 	}
 	shorten := func(why string) string { return strings.Join(human.Wrap(why, columns-nameColumns, whyLinesMax), " ") }
 	_, title, lead := o.headline()
-	fmt.Fprintln(out, terminal.Wrap(fmt.Sprintf("%s: %s; see %s/index.html", title, lead, outDir), columns))
+	fmt.Fprintf(out, "%s: %s; see %s/index.html\n", title, lead, outDir)
 	fmt.Fprintln(out, "\nLockstep's own runs")
 	for _, r := range o.Runs {
 		if r.Verdict == "" {
@@ -139,13 +139,14 @@ func (o *overview) print(out io.Writer) {
 		}
 	}
 	if note := o.note(); note != "" {
-		fmt.Fprintln(out, terminal.Wrap("  "+note, columns))
+		fmt.Fprintln(out, "  "+note)
 	}
 	fmt.Fprintln(out, "\nPlanted examples, which test the checker and are not runs of Lockstep")
-	fmt.Fprintln(out, terminal.Wrap("  "+o.Examples.Summary(), columns))
+	fmt.Fprintln(out, "  "+o.Examples.Summary())
 	if why := shorten(o.Examples.Failure); why != "" {
-		fmt.Fprintln(out, terminal.Wrap("  "+why, columns))
+		fmt.Fprintln(out, "  "+why)
 	}
+	fmt.Fprint(w, terminal.Wrap(out.String(), columns))
 }
 
 func (o *overview) writeIndex() error {

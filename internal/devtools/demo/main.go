@@ -24,7 +24,7 @@ import (
 
 const (
 	correctBinary = "bin/lockstep"
-	plantedBinary = "bin/lockstep-with-bug"
+	plantedBinary = "bin/lockstep-bug"
 	outDir        = "reports/demo"
 	// seedsMax limits the search. About one seed in 60 has a stale read.
 	seedsMax = "2000"
@@ -59,7 +59,7 @@ func run() error {
 	if err != nil {
 		return err
 	}
-	if err := askPorcupine(filepath.Join(dir, fleet.HistoryName)); err != nil {
+	if err := checkWithPorcupine(filepath.Join(dir, fleet.HistoryName)); err != nil {
 		return err
 	}
 	if err := runWithoutBug(filepath.Join(dir, fleet.PlanName)); err != nil {
@@ -74,11 +74,11 @@ func run() error {
 // plant builds plantedBinary. The compiler reads the edited files from an overlay.
 func plant() error {
 	fmt.Println("1. Plant a bug, in a copy of", skipQuorum.File)
-	say("- %s", skipQuorum.Old)
-	say("+ %s", skipQuorum.New)
-	say("A leader now answers reads without asking a quorum whether it still leads.")
-	say("The copy also turns off the simulator's checks inside the nodes, which would stop this bug " +
-		"earlier. Only what the clients see is checked.")
+	printIndented("- %s", skipQuorum.Old)
+	printIndented("+ %s", skipQuorum.New)
+	printIndented("A leader now answers reads without asking a quorum whether it still leads.")
+	printIndented("The copy also turns off the simulator's checks inside the nodes, which would stop " +
+		"this bug earlier. Only what the clients see is checked.")
 	// The go command ignores a directory with this prefix, so ./... never includes the copy.
 	dir, err := os.MkdirTemp("bin", "_demo")
 	if err != nil {
@@ -99,14 +99,16 @@ func plant() error {
 func findAndShrink() (dir string, err error) {
 	var seed uint64
 	for range shrinksMax {
-		if seed, err = find(seed + 1); err != nil {
+		seed, err = find(seed + 1)
+		if err != nil {
 			return "", err
 		}
 		var faults int
-		if dir, faults, err = shrink(seed); err != nil || faults == 1 {
+		dir, faults, err = shrink(seed)
+		if err != nil || faults == 1 {
 			break
 		}
-		say("Another seed may need only one fault.")
+		printIndented("Another seed may need only one fault.")
 	}
 	return dir, err
 }
@@ -115,7 +117,7 @@ func findAndShrink() (dir string, err error) {
 func find(from uint64) (uint64, error) {
 	fmt.Println("\n2. Run simulated clusters under random faults, one for each seed")
 	var r struct{ Failures []fleet.Found }
-	err := command(&r, plantedBinary, "sim", "--from", fmt.Sprint(from), "--seeds", seedsMax, "--fail-fast",
+	err := runJSON(&r, plantedBinary, "sim", "--from", fmt.Sprint(from), "--seeds", seedsMax, "--fail-fast",
 		"--out", outDir)
 	if err != nil {
 		return 0, err
@@ -123,7 +125,7 @@ func find(from uint64) (uint64, error) {
 	if len(r.Failures) == 0 {
 		return 0, errors.New("no seed has found the planted bug; please report that")
 	}
-	say("Seed %d fails the check of %s.", r.Failures[0].Seed, r.Failures[0].Kind)
+	printIndented("Seed %d fails the check of %s.", r.Failures[0].Seed, r.Failures[0].Kind)
 	return r.Failures[0].Seed, nil
 }
 
@@ -135,10 +137,10 @@ func shrink(seed uint64) (dir string, faults int, _ error) {
 		Dir      string
 		Message  string `json:"shrunk_message"`
 	}
-	if err := command(&r, plantedBinary, "sim", "shrink", fmt.Sprint(seed), "--out", outDir); err != nil {
+	if err := runJSON(&r, plantedBinary, "sim", "shrink", fmt.Sprint(seed), "--out", outDir); err != nil {
 		return "", 0, err
 	}
-	say("Of %s, the bug needs only %s:", r.From, r.To)
+	printIndented("Of %s, the bug needs only %s:", r.From, r.To)
 	text, err := os.ReadFile(filepath.Join(r.Dir, fleet.PlanName))
 	if err != nil {
 		return "", 0, err
@@ -146,10 +148,10 @@ func shrink(seed uint64) (dir string, faults int, _ error) {
 	_, lists, _ := strings.Cut(string(text), "\nfaults:\n")
 	for line := range strings.Lines(lists) {
 		if item, found := strings.CutPrefix(line, "  - "); found {
-			say("  %s", strings.TrimSpace(item))
+			printIndented("  %s", strings.TrimSpace(item))
 		}
 	}
-	say("The result: %s.", r.Message)
+	printIndented("The result: %s.", r.Message)
 	return r.Dir, r.To.faults(), nil
 }
 
@@ -165,42 +167,48 @@ func (s planSize) String() string {
 	return human.Count(s.faults(), "fault") + " and " + human.Count(s.Operations, "operation")
 }
 
-// askPorcupine verifies that porcupine rejects a history, without help from the fast checker.
-func askPorcupine(history string) error {
+// checkWithPorcupine verifies that porcupine rejects a history, without help from the fast checker.
+func checkWithPorcupine(history string) error {
 	fmt.Println("\n4. Give porcupine the history of the clients' calls")
 	var r struct{ Verdict string }
-	if err := command(&r, correctBinary, "check", "--tiers", "porcupine", history); err != nil {
+	if err := runJSON(&r, correctBinary, "check", "--tiers", "porcupine", history); err != nil {
 		return err
 	}
 	if r.Verdict != "violation" {
 		return fmt.Errorf("porcupine's verdict is %q, although the seed has failed; please report that", r.Verdict)
 	}
-	say("Porcupine rejects the history: it is not linearizable.")
+	printIndented("Porcupine rejects the history: it is not linearizable.")
 	return nil
 }
 
 // runWithoutBug verifies that the planted bug is what makes a plan fail.
 func runWithoutBug(plan string) error {
 	fmt.Println("\n5. Run the same faults and operations without the bug, and with all checks")
-	var r struct{ Failures []fleet.Found }
-	if err := command(&r, correctBinary, "sim", "--plan", plan, "--out", outDir); err != nil {
+	var r struct {
+		Failures    []fleet.Found
+		Interrupted bool
+	}
+	if err := runJSON(&r, correctBinary, "sim", "--plan", plan, "--out", outDir); err != nil {
 		return err
+	}
+	if r.Interrupted {
+		return errors.New("interrupted")
 	}
 	if len(r.Failures) > 0 {
 		return fmt.Errorf("it fails too, so this checkout has a bug of its own: %s", r.Failures[0].Message)
 	}
-	say("The run passes.")
+	printIndented("The run passes.")
 	return nil
 }
 
-// say prints an indented paragraph.
-func say(format string, args ...any) {
+// printIndented prints an indented paragraph.
+func printIndented(format string, args ...any) {
 	fmt.Println(terminal.Wrap("   "+fmt.Sprintf(format, args...), terminal.Columns(os.Stdout)))
 }
 
-// command prints and runs a command of lockstep, and decodes its JSON output into result. A failed
+// runJSON prints and runs a command of lockstep, and decodes its JSON output into result. A failed
 // seed or history is a result, and no error.
-func command(result any, binary string, args ...string) error {
+func runJSON(result any, binary string, args ...string) error {
 	fmt.Println("   $", binary, strings.Join(args, " "))
 	defer showProgress("running")()
 	c := exec.Command(binary, append(args, "--json")...)

@@ -39,10 +39,10 @@ func NewLine(out io.Writer) *Line {
 
 // Delay suppresses the line for an initial period, so that a quick command shows no progress. The
 // first argument is that period on a terminal, and the second in a file or pipe. Delay returns l.
-func (l *Line) Delay(terminal, elsewhere time.Duration) *Line {
+func (l *Line) Delay(onTerminal, elsewhere time.Duration) *Line {
 	l.showAfter = time.Now().Add(elsewhere)
 	if l.Terminal {
-		l.showAfter = time.Now().Add(terminal)
+		l.showAfter = time.Now().Add(onTerminal)
 	}
 	return l
 }
@@ -62,8 +62,9 @@ func (l *Line) Show(phase, text string) {
 	}
 	l.nextUpdate, l.drawn = now.Add(terminalInterval), true
 	// A terminal that is narrowed may reflow the line into several rows. So the cursor waits at the
-	// line's start, and ESC [ J erases the rows below. That code follows the text, because in the
-	// screen's first cell it would make tmux save the screen to its history.
+	// line's start, and ESC [ J erases the rows below. Some text must precede that code, because
+	// tmux copies the screen to its scrollback if the code arrives in the top left corner. With
+	// the cursor at the start, the output of another process overwrites the line.
 	//
 	// The new width may be reported late, so ESC [ ?7l turns wrapping off. The same write turns it
 	// on again, so that no signal leaves it off.
@@ -90,7 +91,7 @@ func truncate(text string, columns int) string {
 // Clear erases the line from a terminal, so that other output starts on a clean line.
 func (l *Line) Clear() {
 	if l.drawn {
-		fmt.Fprint(l.out, "\r \x1b[J\r\x1b[K") // see Show
+		fmt.Fprint(l.out, "\r \x1b[J\r\x1b[K") // the blank is the text before ESC [ J; see Show
 		l.drawn = false
 	}
 }

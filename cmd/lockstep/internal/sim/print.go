@@ -62,8 +62,8 @@ func formatFailureTime(f *fleet.Failure) string {
 // printSummary prints the verdict of a run of many seeds, its first failures (all with --verbose),
 // and its statistics. err is the command's error.
 func (s *settings) printSummary(sum *fleet.Summary, err error) {
+	fmt.Fprintf(s.Out, "%s\n\n", s.formatVerdict(sum, err))
 	out := terminal.NewWriter(s.Out)
-	fmt.Fprintf(out, "%s\n\n", s.formatVerdict(sum, err))
 	for i, f := range sum.Failures {
 		if s.Verbose || i < failuresShownMax {
 			s.printFailure(f)
@@ -207,7 +207,7 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 		fmt.Fprintln(out, "  the history is undecided; each response was still compared with the committed log")
 	}
 	if r.Dir != "" {
-		fmt.Fprintf(out, "  see %s\n", r.Dir)
+		fmt.Fprintf(s.resultOutput(), "  see %s\n", r.Dir)
 	}
 }
 
