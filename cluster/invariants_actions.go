@@ -164,7 +164,8 @@ func (n *Node) assertMaySend(m *raftpb.Message) {
 	switch to := m.GetTo(); m.GetType() {
 	case raftpb.MsgVote, raftpb.MsgVoteResp, raftpb.MsgAppResp:
 		invariant.Assert(m.GetReject() || m.GetTerm() <= n.log.hardState.Term,
-			"term %d is durable (%d) before a %v", m.GetTerm(), n.log.hardState.Term, m.GetType())
+			"a %v of term %d waits until that term is durable; the disk has term %d",
+			m.GetType(), m.GetTerm(), n.log.hardState.Term)
 	case raftpb.MsgPreVote:
 		invariant.Assert(!n.isDiskHung(), "a candidate's disk does not hang (for %d ticks)", n.appendTicks())
 		invariant.Equal(n.snapshots.install.Index, 0, "a candidate installs no snapshot")

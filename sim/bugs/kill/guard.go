@@ -38,7 +38,6 @@ const plantedBinary = "bin/lockstep-planted"
 // explainBug is checkPlans for one bug. It also prints the bug, the failure, and how to replay it.
 func explainBug(ctx context.Context, o *options, b bugs.Bug) error {
 	out := terminal.NewWriter(os.Stdout)
-	fmt.Fprintf(out, "bug       %s\n", b.Title)
 	fmt.Fprintln(os.Stderr, "building a binary with this bug, for up to a minute")
 	// The directory is next to plantedBinary, so that a rename can move the binary.
 	dir := fmt.Sprintf("bin/_planted-%d", os.Getpid())
@@ -52,7 +51,7 @@ func explainBug(ctx context.Context, o *options, b bugs.Bug) error {
 		return err
 	}
 	s, file := sights[0], o.plansDir+"/"+b.Name+".yaml"
-	fmt.Fprintf(out, "\nfailure   %s\n", s.Message)
+	fmt.Fprintf(out, "\nbug       %s\nfailure   %s\n", b.Title, s.Message)
 	if s.Kind == fleet.Panic {
 		fmt.Fprintln(out, "note      a failed assertion states what should have been true")
 	}
@@ -60,7 +59,8 @@ func explainBug(ctx context.Context, o *options, b bugs.Bug) error {
 	if !s.Own {
 		fmt.Fprintf(out, "set `seed: %d` in the plan, and run\n", s.Seed)
 	}
-	fmt.Println(plantedBinary, "sim --plan", quote.Word(file))
+	// With the default of --out, `make check` would count this failure as one of Lockstep.
+	fmt.Printf("%s sim --out reports/planted \\\n  --plan %s\n", plantedBinary, quote.Word(file))
 	return os.Rename(s.Binary, plantedBinary)
 }
 
@@ -75,6 +75,9 @@ func runPlans(ctx context.Context, o *options, selected []bugs.Bug) (sights []bu
 		}
 		sights = append(sights, s)
 		verdict, why := "seen", "by the check "+s.Kind
+		if s.Kind == fleet.Panic {
+			why = "by an assertion or a panic"
+		}
 		switch {
 		case s.Seen && s.Seed != 0 && !s.Own:
 			why += fmt.Sprintf(", under seed %d", s.Seed)
