@@ -85,6 +85,9 @@ func truncate(text string, columns int) string {
 		}
 		kept = text[:i] + "…"
 	}
+	if end := strings.LastIndex(kept, ", "); end > columns/2 {
+		return kept[:end] // rather than half of a figure
+	}
 	return kept
 }
 

@@ -49,6 +49,7 @@ func TestTheLineFitsATerminalThatIsResized(t *testing.T) {
 		{11, "0123456789", "0123456789"},
 		{10, "0123456789", "0123456…"},
 		{1, "0123456789", ""},
+		{20, "1s, 200 seeds, 4,490 faults", "1s, 200 seeds"},
 		{10, "日本語の鍵", "日本語…"},
 		{80, "a\nb\x1b[2Jc", "a\ufffdb\ufffd[2Jc"},
 		{0, strings.Repeat("x", 200), strings.Repeat("x", 77) + "…"}, // the width is unknown
