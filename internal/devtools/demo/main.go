@@ -76,7 +76,7 @@ func plant() error {
 	fmt.Println("1. Plant a bug, in a copy of", skipQuorum.File)
 	printIndented("- %s", skipQuorum.Old)
 	printIndented("+ %s", skipQuorum.New)
-	printIndented("A leader now answers reads without asking a quorum whether it still leads.")
+	printIndented("A leader now always answers reads without asking a quorum whether it still leads.")
 	printIndented("The copy also turns off the simulator's checks inside the nodes, which would stop " +
 		"this bug earlier. Only what the clients see is checked.")
 	// The go command ignores a directory with this prefix, so ./... never includes the copy.
@@ -145,12 +145,11 @@ func shrink(seed uint64) (dir string, faults int, _ error) {
 	if err != nil {
 		return "", 0, err
 	}
-	_, lists, _ := strings.Cut(string(text), "\nfaults:\n")
-	for line := range strings.Lines(lists) {
-		if item, found := strings.CutPrefix(line, "  - "); found {
-			printIndented("  %s", strings.TrimSpace(item))
-		}
+	_, lists, _ := strings.Cut(string(text), "\nfaults:")
+	for line := range strings.SplitSeq(strings.TrimSpace("faults:"+lists), "\n") {
+		printIndented("%s", line)
 	}
+	printIndented("(Operation number 1 writes v1, and so on. The deposed node is the old leader.)")
 	printIndented("The result: %s.", r.Message)
 	return r.Dir, r.To.faults(), nil
 }
