@@ -181,7 +181,7 @@ bench: build ## measure throughput and latency; with etcd after `make peers` (3 
 	@$(if $(strip $(ARGS)),,echo "1 of 2: the highest throughput of puts, for each store and API" >&2)
 	@$(LOCKSTEP) bench compare $$(if [ -x bin/peers/etcd ]; then echo etcd etcd-leader lockstep-etcd lockstep-grpc; else echo lockstep-grpc lockstep-etcd; fi) lockstep-stream lockstep-http noop-grpc --keys 20000 --for 2s --warmup 500ms $(ARGS)
 ifeq ($(strip $(ARGS)),)
-	@echo; echo "2 of 2: kv-store's load test, HTTP at a fixed rate" >&2
+	@echo; echo "2 of 2: the latency of put, get and delete over HTTP, at a fixed rate" >&2
 	@$(LOCKSTEP) bench run lockstep-http --workload mixed --rate 1500 --arrivals even --in-flight 500 --keys 1000 --for 5s --warmup 1s --out reports/bench-open
 	@echo "the comparison of part 1 is in reports/bench/last/index.html" >&2
 endif

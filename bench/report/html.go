@@ -236,8 +236,8 @@ func (r *Report) Warnings() []string {
 			is   bool
 			text string
 		}{
-			{late > 0, fmt.Sprintf("the generator was overloaded in %d of %d runs: "+
-				"their latencies describe the generator more than the store", late, len(s.Runs))},
+			{late > 0, fmt.Sprintf("the generator was overloaded in %d of %s: "+
+				"their latencies describe the generator more than the store", late, human.Count(len(s.Runs), "run"))},
 			{dropped > 0, fmt.Sprintf("%s operations were dropped, because too many were in progress",
 				human.Thousands(dropped))},
 			{failed > 0, fmt.Sprintf("up to %.2f%% of a run's operations had no result", 100*failed)},

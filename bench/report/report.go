@@ -67,8 +67,8 @@ func (h History) String() string {
 // Load describes the workload and the Conditions in words.
 func (r *Report) Load() string {
 	o := r.Workload.Options()
-	text := fmt.Sprintf("%s (%s), %s keys, %s; keys of %d bytes, values of %d bytes",
-		o.Mix, r.Workload.Mix().Text, human.Thousands(o.Keys), o.Distribution, o.KeyBytes, o.ValueBytes)
+	text := fmt.Sprintf("%s (%s), %s, %s; keys of %d bytes, values of %d bytes",
+		o.Mix, r.Workload.Mix().Text, human.Count(o.Keys, "key"), o.Distribution, o.KeyBytes, o.ValueBytes)
 	return strings.Join(append([]string{text}, r.Conditions...), "; ")
 }
 

@@ -39,7 +39,11 @@ func (t *testbed) summarizeRun(r *bench.Result) string {
 		}
 	}
 	if len(kinds) > 1 {
-		text += " (" + strings.Join(kinds, ", ") + ")"
+		scope := "all kinds together"
+		if r.Tail(.99).Count() < r.Count(history.Done) {
+			scope = "the slowest kind"
+		}
+		text += fmt.Sprintf(" for %s (%s)", scope, strings.Join(kinds, ", "))
 	}
 	failed := r.Ended() - r.Count(history.Done)
 	if failed > 0 || len(t.model.Stages) > 0 {
@@ -111,7 +115,16 @@ func (t *testbed) describeWinner() string {
 	if c.Ratio > 0 {
 		best += fmt.Sprintf(", %s that of %s", report.Ratio(c), other.Name)
 	}
+	if t.batches(ranked[0].Name) != t.batches(other.Name) {
+		best += "; not like for like, because only lockstep-stream batches operations"
+	}
 	return fmt.Sprintf("%s: %s", verdict, best)
+}
+
+// batches reports whether the client of the named subject sends many operations per message.
+func (t *testbed) batches(name string) bool {
+	i := slices.IndexFunc(t.subjects, func(s *subject) bool { return s.Name == name })
+	return t.subjects[i].Driver.Name == "lockstep-stream"
 }
 
 // summarizeSweep returns the highest rate that met the bounds, or why none is known.

@@ -15,7 +15,8 @@ import (
 func TestTerminalAndPageHaveTheSameHeadlineAndDrivers(t *testing.T) {
 	store := serveStore(t, preloadedKeys)
 	for _, c := range []struct{ name, arguments, want string }{
-		{"run", "--workload mixed", `^kv-http: .* p99 \S+ \(get \S+, put \S+, delete \S+\), 0% failed$`},
+		{"run", "--workload mixed", `^kv-http: .* p99 \S+ for .* \(get \S+, put \S+, delete \S+\), 0% failed$`},
+		{"run", "--workload a", ` p99 \S+ for all kinds together \(get \S+, put \S+\)`},
 		{"run", "--throughput-min 1e9", `^FAILED: `},
 		{"compare", "other=" + store, `winner: `},
 	} {

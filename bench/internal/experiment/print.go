@@ -55,8 +55,8 @@ func (t *testbed) printComparison(valid bool) {
 	if valid {
 		fmt.Fprintf(t.out, "%s\n\n", strings.Join(t.summarizeComparison(), "\n"))
 	}
-	fmt.Fprintf(t.out, "%s\n%s, %d rounds\n\n",
-		t.report.Load(), report.Arrival(t.model), len(t.report.Standings[0].Runs))
+	fmt.Fprintf(t.out, "%s\n%s, %d rounds, warm-up %v\n\n",
+		t.report.Load(), report.Arrival(t.model), len(t.report.Standings[0].Runs), t.model.Warmup)
 	t.printRows(slices.DeleteFunc(bench.Table(t.report.Standings), func(r bench.Row) bool {
 		return !slices.Contains(comparisonColumns, r.Figure.Name)
 	}))
@@ -65,24 +65,17 @@ func (t *testbed) printComparison(valid bool) {
 		t.printRows(rows)
 	}
 	fmt.Fprintf(t.out, "\nEach figure is the median of the rounds, ± half the interquartile range.\n"+
-		"× is the ratio to the first line, and CPU time is per operation.\n"+
-		"~ marks a ratio that may be chance (Mann-Whitney test, p >= 0.05).\n"+
-		"Compare the %s: of the others, one in 20 looks significant by chance.\n", bench.Primary(&t.model).Name)
-	t.printPairedRatios()
+		"× is the ratio to the first line's median. CPU time is per operation.\n"+
+		"If a ratio begins with ~, it may be chance (Mann-Whitney test, p >= 0.05).\n"+
+		"Rank by the %s: among so many other figures, some differ by chance.\n", bench.Primary(&t.model).Name)
+	if t.columns() == 0 || len(t.subjects) == 2 { // more would fill a screen, and the page has them
+		t.printPairedRatios()
+	}
 }
 
-// printPairedRatios prints the rounds' ratios of each subject to the first. With several subjects
-// these would fill a screen, so a terminal gets only the primary figure. The page has all of them.
+// printPairedRatios prints the rounds' ratios of each subject to the first.
 func (t *testbed) printPairedRatios() {
 	const title = "geometric mean of the rounds' ratios, with its 95% confidence interval"
-	if t.columns() > 0 && len(t.subjects) > 2 {
-		row := bench.RowOf(bench.Primary(&t.model), t.report.Standings)
-		fmt.Fprintf(t.out, "\n%s compared with %s:\n%s\n", row.Figure.Name, t.subjects[0].Name, title)
-		printTable(t, t.subjects[1:], true, func(s *subject) []column {
-			return []column{{"", "  " + s.Name}, {"", cmp.Or(report.Paired(row.Cells[slices.Index(t.subjects, s)]), "-")}}
-		})
-		return
-	}
 	rows := append(bench.Table(t.report.Standings), bench.KindTable(t.report.Standings)...)
 	shown := regexp.MustCompile(`(throughput|p50|p99|servers' CPU|written to disk|log syncs)$`)
 	for i, s := range t.subjects[1:] {

@@ -37,8 +37,11 @@ func TestAComparisonBeginsWithTheRatioToEtcdOrTheWinner(t *testing.T) {
 		"winner: etcd-leader, with a throughput of 100/s, 4.00× that of etcd\n",
 		verdict(0, "etcd etcd-leader lockstep-etcd", slow, fast, medium))
 	require.Regexp(t, `^winner: lockstep-etcd, .*\nthrough etcd's API: `, verdict(0, "lockstep-etcd etcd", fast, slow))
-	require.Equal(t, "winner: lockstep-stream, with a throughput of 100/s, 4.00× that of lockstep-grpc\n",
+	require.Equal(t, "winner: lockstep-stream, with a throughput of 100/s, 4.00× that of lockstep-grpc; "+
+		"not like for like, because only lockstep-stream batches operations\n",
 		verdict(0, "lockstep-grpc lockstep-http lockstep-stream", slow, medium, fast))
+	require.Contains(t, verdict(0, "a=lockstep-stream etcd", slow, fast), "not like for like")
+	require.NotContains(t, verdict(0, "a=lockstep-stream b=lockstep-stream", slow, fast), "not like for like")
 	require.Regexp(t, `^no clear winner: .* ~1.00× that of lockstep-http`,
 		verdict(0, "lockstep-grpc lockstep-http lockstep-stream", slow, fast, fast))
 	require.Regexp(t, `^no clear winner: .* ~1.00× `, verdict(0, "etcd lockstep-grpc", slow, slow))

@@ -135,6 +135,10 @@ func TestEveryP99ShowsAStall(t *testing.T) {
 		})
 		require.NotEmpty(t, (&thresholds{P99Max: 550 * time.Millisecond}).checkRun(r), mix)
 		require.Empty(t, (&thresholds{P99Max: 650 * time.Millisecond}).checkRun(r), mix)
+		summary := (&testbed{subjects: []*subject{{}}}).summarizeRun(r)
+		if mix == "mixed" || mix == "b" {
+			require.Equal(t, mix == "mixed", strings.Contains(summary, "for the slowest kind"), summary)
+		}
 		open := bench.Model{}.Rate(150)
 		for _, f := range []bench.Figure{bench.Primary(&open), bench.Figures[3]} {
 			p99, _ := f.Of(r)

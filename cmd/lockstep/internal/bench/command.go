@@ -90,7 +90,8 @@ var measurements = []cobra.Command{
 		Args:  cli.Args(0, 1),
 		Long: `Measure one store once: lockstep-grpc if no SUBJECT is given. By default each worker begins an operation when its last one has
 ended. With --rate or --stages operations begin on schedule, whether or not earlier ones have ended, and latency counts from the
-scheduled time.
+scheduled time. Two more rows then split that latency: "generator's lag" is how late the load generator sent the operations, and "from
+sending" is the time from sending to the response.
 
 It exits with code 3 if --p99-max or --throughput-min is missed, or if no operation was done. With --check it exits with code 1 if the
 history is not linearizable.`,
@@ -116,8 +117,8 @@ It exits with code 3 if no rate passes, or if the highest is below --throughput-
 		Short: "Measure several stores in turns",
 		Args:  cli.Args(1, -1),
 		Long: `Measure several stores in turns, so that all have the same conditions: A B C, C B A, and so on. It prints medians, their ratio to those
-of the first store, and which differences may be chance. Then it prints the geometric mean of the rounds' ratios, with its 95% interval.
-In JSON these are paired_ratio, paired_low and paired_high.
+of the first store, and which differences may be chance. Then it prints the geometric mean of the rounds' ratios, with its 95% interval;
+a terminal shows these only for two stores. In JSON they are paired_ratio, paired_low and paired_high.
 
 It exits with code 3 if a store is slower than the first by more than --slower-max and more than chance. That compares throughput, or with
 --rate the p99, in which failed and dropped operations count as the slowest.`,
