@@ -132,8 +132,8 @@ func (k *keyCheck) explainRejection(stuck int32) *verdict.Contradiction {
 	o := &k.h.Operations[stuck]
 	return &verdict.Contradiction{
 		Kind: verdict.Unorderable, Operations: []int32{stuck},
-		Sentence: fmt.Sprintf("no order explains all results; the longest ends before %s by %s, with the result %s",
-			o.KeyedCall(), k.h.ClientName(o.Client), o.Result()),
+		Sentence: fmt.Sprintf("no order explains all results; the longest valid order can't continue with "+
+			"%s by %s, with the result %s", o.KeyedCall(), k.h.ClientName(o.Client), o.Result()),
 	}
 }
 

@@ -118,7 +118,7 @@ func viewOf(c Checked) (view, pageData) {
 		p.Standing, p.Word, p.Lead = page.Bad, runName(c.History)+" failed", human.Clean(c.RunFailure)
 	}
 	p.Commands = commands(c)
-	start := startOf(c.History)
+	start := StartTime(c.History)
 	p.Untimed, p.Simulated = c.History.Origin.Untimed, isSimulated(c.History)
 	for i, v := range drawn {
 		p.Cards = append(p.Cards, cardOf(c, i+1, v, start, r.Cards[i].Left))
@@ -406,10 +406,10 @@ func isSimulated(h *history.History) bool {
 	return o.Store == "lockstep" && o.HasSeed && o.Started == ""
 }
 
-// startOf returns the time that the page shows as 0: usually the first invocation. Positions in an
-// untimed history are not shifted. Neither are simulated times, so that they match the simulator's
-// own pages.
-func startOf(h *history.History) int64 {
+// StartTime returns the time that the page shows as 0: usually the first invocation. Positions in
+// an untimed history are not shifted. Neither are simulated times, so that they match the
+// simulator's own pages.
+func StartTime(h *history.History) int64 {
 	if len(h.Operations) == 0 || h.Origin.Untimed || isSimulated(h) {
 		return 0
 	}

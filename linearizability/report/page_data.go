@@ -11,7 +11,7 @@ import (
 )
 
 // pageData is the JSON that the page embeds for its script. Operations are identified by their
-// index in the history. Times are nanoseconds since startOf, and a length of -1 means that an
+// index in the history. Times are nanoseconds since StartTime, and a length of -1 means that an
 // operation never returned.
 type pageData struct {
 	Total   int         `json:"total"`
@@ -112,7 +112,7 @@ type pageDataBuilder struct {
 
 func pageDataOf(c Checked, drawn []violation) pageData {
 	r := &pageDataBuilder{
-		h: c.History, byKey: partitions(c.History), groups: groupLabelsOf(c.History), start: startOf(c.History),
+		h: c.History, byKey: partitions(c.History), groups: groupLabelsOf(c.History), start: StartTime(c.History),
 		strings: map[string]int32{}, keys: map[string]int32{},
 	}
 	r.Total, r.Untimed = len(c.History.Operations), c.History.Origin.Untimed

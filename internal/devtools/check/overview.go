@@ -73,7 +73,7 @@ func (e examples) Summary() string {
 	text := fmt.Sprintf("all %d verdicts are right: %d planted violations found, %d correct histories accepted; "+
 		"porcupine confirmed %d of these verdicts", e.Bad+e.Good, e.Bad, e.Good, e.Porcupine[verdict.Confirmed])
 	if n := e.Porcupine[verdict.NotModelled]; n > 0 {
-		text += fmt.Sprintf(", and its model lacks a rule for %d", n)
+		text += fmt.Sprintf("; for %d more, its model lacks the rule that decides the verdict", n)
 	}
 	return text
 }
@@ -100,7 +100,7 @@ func (o *overview) headline() (standing page.Standing, title, lead string) {
 	}
 	for _, r := range o.Runs {
 		if r.Verdict != "" {
-			return page.Good, "passed", "Lockstep's recorded runs are linearizable"
+			return page.Good, "passed", "the last saved histories are linearizable"
 		}
 	}
 	return page.Nothing, "no run checked", "only the checker was tested"
@@ -124,7 +124,7 @@ func (o *overview) print(w io.Writer) {
 	shorten := func(why string) string { return strings.Join(human.Wrap(why, columns-nameColumns, whyLinesMax), " ") }
 	_, title, lead := o.headline()
 	fmt.Fprintf(out, "%s: %s; see %s/index.html\n", title, lead, outDir)
-	fmt.Fprintln(out, "\nLockstep's own runs")
+	fmt.Fprintln(out, "\nLockstep's own runs: only the last saved seed of each is checked again here")
 	for _, r := range o.Runs {
 		if r.Verdict == "" {
 			row(r.Kind, "no history: `make "+r.Kind+"` has saved none")

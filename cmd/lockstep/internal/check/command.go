@@ -22,7 +22,8 @@ func NewCommand() *cobra.Command {
 		Args:  cli.Args(0, -1),
 		Long: `Check whether a recorded history is linearizable: whether a single copy of the data, executing one
 operation at a time, could have returned the results that the clients received. For a violation,
-the command prints the reason and a few operations that contradict each other.
+the command prints the reason and a few operations that contradict each other. Their times count
+from the history's first operation, or from the start of a simulated run, as in the HTML report.
 
 FILE is a history in Lockstep's format, or one from Jepsen (history.edn, history.txt or jepsen.log),
 Maelstrom, porcupine's tests or etcd's robustness tests. The format is detected. FILE may also be a
@@ -33,7 +34,7 @@ To record a history of your own store, see
 The column TIER names the method that decided a key. They are tried in this order:
   witness    verifies the order that the store's revisions suggest
   zones      compares the times of writes and reads, if no value is written twice
-  search     tries possible orders, until it has used up --budget
+  search     tries possible orders, and counts STEPS until it has used up --budget
   porcupine  confirms their verdict with a model of its own, and decides where they don't apply
 
 Writes of unknown outcome make the search long in a history with transactions or ranges. If you know

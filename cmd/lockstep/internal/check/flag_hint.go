@@ -36,15 +36,14 @@ func (s *settings) flagHint(ctx context.Context, c fileResult) string {
 			h.Operations[i].Value, h.Operations[i].Revision = history.Absent, 0
 		}
 		if s.Model != "mutex" && passes() {
-			return "if any client may release a lock, pass --model mutex: the history is then linearizable"
+			return "if any client may release a lock, pass `--model mutex`: the history is then linearizable"
 		}
 	}
 	for _, i := range why.Operations {
 		h.Origin.Initial = possibleInitialValue(&h, i)
 		if h.Origin.Initial.Present && passes() {
 			value := quote.Word(h.Origin.Initial.Data)
-			return "if every key starts as " + value + ", pass --initial " + value +
-				": the history is then linearizable"
+			return "if every key starts as " + value + ", pass `--initial " + value + "`: the history is then linearizable"
 		}
 	}
 	return ""

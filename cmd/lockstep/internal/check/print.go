@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/report"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
@@ -158,21 +159,13 @@ func (s *settings) printKeys(h *history.History, r verdict.Result) {
 func (s *settings) printContradiction(h *history.History, c *verdict.Contradiction) {
 	fmt.Fprintf(s.Out, "\n  %s: %s\n", c.Kind, c.Sentence)
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
-	origin := earliestInvoke(h, c.Operations)
+	origin := report.StartTime(h)
 	for _, i := range c.Operations {
 		o := &h.Operations[i]
 		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\n",
 			h.ClientName(o.Client), h.Call(o)+" → "+o.Result(), formatInterval(h, o, origin), formatLine(o))
 	}
 	t.Flush()
-}
-
-func earliestInvoke(h *history.History, indices []int32) int64 {
-	first := history.Forever
-	for _, i := range indices {
-		first = min(first, h.Operations[i].Invoke)
-	}
-	return first
 }
 
 // formatInterval formats the times of an operation's invocation and return, relative to origin. It

@@ -5,12 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/manual"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/report"
@@ -55,7 +57,12 @@ func checkFiles(ctx context.Context, s settings) error {
 		all = append(all, c.releaseHistory(&s))
 	}
 	p.stop()
-	return errors.Join(s.reportAll(all, details.String(), out), unwritten)
+	err = errors.Join(s.reportAll(all, details.String(), out), unwritten)
+	written := s.HTML != "" && unwritten == nil && (out.dir != "" || all[0].err == nil)
+	if written && s.HTML != stdio && !s.JSON {
+		fmt.Fprintln(s.Out, "see", cmp.Or(out.file, filepath.Join(out.dir, "index.html")))
+	}
+	return err
 }
 
 // checkFile reads and checks one file.
@@ -116,7 +123,7 @@ func (s *settings) reportAll(all []fileResult, details string, out *reportWriter
 		unwritten = report.JSON(s.Out, reports)
 	} else {
 		s.printSummary(all)
-		fmt.Fprint(s.Out, details)
+		fmt.Fprint(s.Out, terminal.Wrap(details, terminal.Columns(s.Out)))
 	}
 	return cmp.Or(errors.Join(unwritten, out.writeIndex(all, s.KnownAnswers), out.writeJUnit(reports)), failed)
 }

@@ -164,9 +164,10 @@ func (s *settings) runSingle(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	var reason error // for `make check`; err omits the message, which is already printed
 	if r.Dir != "" {
 		finish := rundir.TrackSingle(s.Dir)
-		defer func() { finish(filepath.Join(r.Dir, fleet.LanesName), err) }()
+		defer func() { finish(filepath.Join(r.Dir, fleet.LanesName), cmp.Or(reason, err)) }()
 	}
 	lines := &traceWriter{out: s.Out}
 	if s.Trace {
@@ -193,6 +194,7 @@ func (s *settings) runSingle(ctx context.Context) (err error) {
 	case lines.err != nil:
 		return exit.Wrap(exit.Failure, "", fmt.Errorf("the trace can't be written: %w", lines.err))
 	case report.Failure != nil:
+		reason = exit.New(exit.Failure, "", "%s: %s", cmp.Or(s.File, "seed "+s.runDirName()), report.Failure.Message)
 		return exit.New(exit.Failure, "", "the run failed")
 	case report.Stopped:
 		return exit.New(exit.Undecided, "", "interrupted; nothing failed until then")
