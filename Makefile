@@ -106,7 +106,7 @@ demo: build ## plant a bug, and see porcupine catch its stale read (1 min)
 
 # ARGS="--seed 17 --debug". ARGS=--help lists the flags.
 sim-nodes: ## simulate complete nodes and clients (1 min; 3 min the first time)
-	@if [ ! -x bin/sim-nodes/sim-nodes ]; then echo "building the command: up to a minute the first time" >&2; fi
+	@if [ ! -x bin/sim-nodes/sim-nodes ]; then echo "building the simulator: about three minutes the first time" >&2; fi
 	@$(IN_SIM_NODES) $(GO) build -buildvcs=false -o ../../bin/sim-nodes/sim-nodes .
 	@bin/sim-nodes/sim-nodes $(ARGS)
 

@@ -48,7 +48,7 @@ func TestLeasesAreNotCheckedWithoutProbes(t *testing.T) {
 	l.leases = []lease{{ttl: time.Second, sent: time.Second, acked: time.Second, lastSeen: time.Hour}}
 	r, _ := l.Check(&history.History{})
 	require.Equal(t, NotChecked, r.Leases.Verdict)
-	require.Contains(t, r.Rows()[1].Detail, "; not judged: late expiries without a steady leader (1)")
+	require.Contains(t, r.Rows()[1].Detail, "stop the leader: late expiries without a steady leader (1)")
 }
 
 func TestEachLockMustBeTakenAfterHealing(t *testing.T) {

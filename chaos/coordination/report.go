@@ -97,15 +97,16 @@ func (r *Report) Rows() []Row {
 				n(r.Watches.Watchers), n(r.Watches.Events), n(r.Watches.Progress), n(r.Watches.Writes))},
 		{r.Leases.Findings, "leases", fmt.Sprintf("%s granted, %s keep-alives, %s expired, %s revoked",
 			n(r.Leases.Granted), n(r.Leases.KeepAlives), n(r.Leases.Expired), n(r.Leases.Revoked))},
-		{r.Locks.Findings, "locks", fmt.Sprintf("%s acquired; the fence accepted %s writes and rejected %s",
+		{r.Locks.Findings, "locks", fmt.Sprintf("%s acquired; %s writes by holders done, %s by former holders rejected",
 			n(r.Locks.Acquired), n(r.Locks.Accepted), n(r.Locks.Rejected))},
 	}
 	if r.Leases.Unwarned > 0 {
-		rows[1].Detail += fmt.Sprintf("; %s expired before Lease.Lost was closed", n(r.Leases.Unwarned))
+		rows[1].Detail += fmt.Sprintf("; %s expired before Lease.Lost was closed (a busy machine can cause that)",
+			n(r.Leases.Unwarned))
 	}
 	for i := range rows {
 		rows[i].Detail = cmp.Or(rows[i].Reason, rows[i].Detail)
-		separator := "; not judged: "
+		separator := "; tolerated, because a fault can cut off a client or stop the leader: "
 		for _, what := range slices.Sorted(maps.Keys(rows[i].NotJudged)) {
 			rows[i].Detail += fmt.Sprintf("%s%s (%s)", separator, what, n(rows[i].NotJudged[what]))
 			separator = ", "

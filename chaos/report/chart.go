@@ -48,11 +48,13 @@ func timeline(r *run.Result, s *run.Slowdown) template.HTML {
 	top := d.y
 	d.drawThroughput()
 	d.drawLatency(s)
-	d.shadeFaults(top, d.y-plotGap)
+	plotsBottom := d.y - plotGap
+	d.shadeFaults(top, plotsBottom)
+	d.y += laneHeight // for the labels of the time axis
 	d.drawFaults()
 	d.drawLeaders()
 	d.drawGaps()
-	d.drawAxis(top)
+	d.drawAxis(top, plotsBottom)
 	return template.HTML(
 		fmt.Sprintf(`<svg viewBox="0 0 %d %.0f" role="img" aria-label="throughput, latency, faults, leaders and windows without a write over time">%s%s</svg>`,
 			chartWidth, d.y+20, d.background.String(), d.String()))
@@ -104,15 +106,15 @@ func (d *drawing) drawCurve(
 
 func (d *drawing) drawThroughput() {
 	buckets, step := downsample(d.buckets())
-	highest := 1.0
+	highest := 5.0 // so that each grid line has a whole number
 	for _, b := range buckets {
 		highest = max(highest, float64(b.Acknowledged())/step.Seconds())
 	}
 	highest = chart.Round(highest)
 	d.Text("title", chartLeft, d.y-6, "start", "operations per second")
 	place := func(n int) float64 { return d.y + plotHeight*(1-float64(n)/step.Seconds()/highest) }
-	for i := range 5 {
-		d.gridLine(d.y+plotHeight*(1-float64(i)/4), human.Thousands(int(highest*float64(i)/4)))
+	for i := range 6 {
+		d.gridLine(d.y+plotHeight*(1-float64(i)/5), human.Thousands(int(highest*float64(i)/5)))
 	}
 	d.drawCurve("open", buckets, step, func(b *workload.Bucket) float64 { return max(d.y, place(b.Refused+b.Unknown)) })
 	d.drawCurve("done", buckets, step, func(b *workload.Bucket) float64 { return place(b.Acknowledged()) })
@@ -265,9 +267,9 @@ func (d *drawing) drawGaps() {
 	d.y += laneHeight + 8
 }
 
-// drawAxis draws the time axis at the bottom, with vertical grid lines that reach up to the y
-// coordinate top.
-func (d *drawing) drawAxis(top float64) {
+// drawAxis draws the time axis at the bottom, and again below the curves, which end at the y
+// coordinate plotsBottom. Its vertical grid lines reach up to top.
+func (d *drawing) drawAxis(top, plotsBottom float64) {
 	step := chart.Round(d.length.Seconds() / ticks)
 	for i := 0; float64(i)*step <= d.length.Seconds(); i++ {
 		at := time.Duration(float64(i) * step * float64(time.Second)).Round(time.Millisecond)
@@ -276,6 +278,7 @@ func (d *drawing) drawAxis(top float64) {
 			anchor = "end"
 		}
 		d.background.Grid(x, top, x, d.y)
+		d.Text("", x, plotsBottom+16, anchor, fmt.Sprintf("%g s", at.Seconds()))
 		d.Text("", x, d.y+14, anchor, fmt.Sprintf("%g s", at.Seconds()))
 	}
 }

@@ -40,6 +40,7 @@ const faultsMax = 2000
 type view struct {
 	Standing                             page.Standing
 	Verdict, Title, Lead, Began, Command string
+	Tool                                 string
 	Chart                                template.HTML
 	Seed                                 uint64
 	Failures, Unchecked                  []string
@@ -86,7 +87,7 @@ var verdictStyles = map[run.Verdict]page.Standing{
 func viewOf(r *run.Result) view {
 	slowdown := r.Slowdown()
 	p := view{
-		Standing: verdictStyles[r.Verdict()], Verdict: r.Verdict().String(),
+		Standing: verdictStyles[r.Verdict()], Verdict: r.Verdict().String(), Tool: "chaos",
 		Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Options.Command, Seed: r.Options.Plan.Seed,
 		Failures: r.Failures, Unchecked: r.Unchecked, Facts: factsOf(r), Checks: r.Checks(),
 		Chart:      timeline(r, slowdown),
@@ -96,6 +97,9 @@ func viewOf(r *run.Result) view {
 			{"fault", "fault"}, {"none", "no acknowledged write"},
 		},
 	}
+	if r.Simulated {
+		p.Tool, p.Began = "sim-nodes", "one run in virtual time"
+	}
 	if slowdown != nil {
 		p.Legend = slices.Insert(p.Legend, 4, legend{"others", "p99 of the other nodes' clients"})
 	}
@@ -104,9 +108,10 @@ func viewOf(r *run.Result) view {
 		clients = r.Options.Plan.Nodes + 1
 	}
 	p.Title = strings.ToUpper(p.Verdict[:1]) + p.Verdict[1:]
-	p.Lead = fmt.Sprintf("%s from %s on %s, under %s. %s",
+	p.Lead = fmt.Sprintf("%s %s from %s on %s, under %s. Then %s.", historyVerdict(r),
 		human.Count(r.Load.Total.All(), "operation"), human.Count(clients, "client"),
-		human.Count(r.Options.Plan.Nodes, "node"), human.Count(len(injectedFaults(r)), "fault"), historyVerdict(r))
+		human.Count(r.Options.Plan.Nodes, "node"), human.Count(len(injectedFaults(r)), "fault"),
+		human.Count(r.KeysRead, "final read"))
 	for _, i := range r.Faults[:min(len(r.Faults), faultsMax)] {
 		p.Faults = append(p.Faults, rowOf(r, i))
 	}
@@ -129,19 +134,22 @@ func factsOf(r *run.Result) []fact {
 		throughput = "none measured"
 	}
 	if r.Options.Rate > 0 {
-		throughput += " (target " + human.Thousands(r.Options.Rate) + "/s)"
+		throughput += " (limit " + human.Thousands(r.Options.Rate) + "/s)"
+	}
+	checked := fmt.Sprintf("%s of %s operations on %s keys", human.Thousands(r.Check.Checked),
+		human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()))
+	if !r.Simulated {
+		checked += " in " + formatDuration(r.CheckTook)
 	}
 	facts := []fact{
 		{"throughput between faults", throughput},
-		{"latency if acknowledged: median, p99, p99.9", fmt.Sprintf("at most %s, %s, %s",
+		{"latency of acknowledged operations, rounded up", fmt.Sprintf("median %s, p99 %s, p99.9 %s",
 			formatDuration(l.Quantile(.5)), formatDuration(l.Quantile(.99)), formatDuration(l.Quantile(.999)))},
 		{"longest time without a write", formatDuration(r.Load.Longest.Length()) + " at " +
 			formatSeconds(r.Load.Longest.From)},
 		{"longest recovery", run.DescribeRecovery(r.Kinds()...)},
 		{"concurrent on one key", "at least " + human.Thousands(r.Contended) + " operations"},
-		{"verification at the end", human.Thousands(r.KeysRead) + " reads"},
-		{"checked", fmt.Sprintf("%s of %s operations on %s keys in %s", human.Thousands(r.Check.Checked),
-			human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), formatDuration(r.CheckTook))},
+		{"checked, including the final reads", checked},
 		{"porcupine", r.Check.DescribePorcupine()},
 		{"store and its guarantees", r.Options.Driver.Claims().String()},
 	}

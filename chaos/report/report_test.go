@@ -69,6 +69,17 @@ func TestOneFaultIsSingular(t *testing.T) {
 	require.Contains(t, renderHTML(t, r), "4 clients on 3 nodes, under 1 fault.")
 }
 
+func TestASimulatedRunHasNoRealTimes(t *testing.T) {
+	r := result(4)
+	for simulated, tool := range map[bool]string{false: "lockstep chaos<", true: "lockstep sim-nodes<"} {
+		r.Simulated = simulated
+		text := renderHTML(t, r)
+		require.Contains(t, text, tool)
+		require.Equal(t, !simulated, strings.Contains(text, "0001-01-01"))
+		require.Equal(t, !simulated, strings.Contains(text, "keys in 0s"))
+	}
+}
+
 func TestEachVerdictHasItsLook(t *testing.T) {
 	require.Contains(t, renderHTML(t, result(4)), `data-standing="good"`)
 	r := result(4)

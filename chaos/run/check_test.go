@@ -75,7 +75,7 @@ func TestCoverageComparesWithWhatWasRequested(t *testing.T) {
 		Faults: []*faults.Injected{{}, {NotRun: "needs root"}}, CPUWait: 0.67,
 	}
 	r.Load.Total.Done = 2400
-	require.Equal(t, "1,200 of 5,000 requested operations/s; 1 fault injected, 2 not run", r.Coverage().String())
+	require.Equal(t, "1,200 operations/s (limit 5,000); 1 fault injected, 2 not run", r.Coverage().String())
 	r.CPUWait = 0.8
 	require.Contains(t, r.Coverage().String(), "; busy machine")
 }
@@ -187,9 +187,11 @@ func TestOneFaultBetweenAWriteAndAReadIsEvidence(t *testing.T) {
 func TestAnUnfinishedRecoveryIsALowerBound(t *testing.T) {
 	finished := &faults.Injected{Judged: true, Recovery: time.Second + 1}
 	for want, all := range map[string][]*faults.Injected{
-		"not measured":                                {{}, {NotRun: "no", Judged: true, Recovery: time.Second}},
-		"at least 2s (unfinished)":                    {finished, {AtLeast: 2 * time.Second}},
-		"within 1.001s, measured after 1 of 2 faults": {finished, {AtLeast: time.Second}},
+		"not measured (no faults)":                           {},
+		"at least 30s (timed out)":                           {finished, {AtLeast: healTimeout}},
+		"not measured (faults overlapped, or the run ended)": {{}, {NotRun: "no", Judged: true, Recovery: time.Second}},
+		"at least 2s (then the next fault began)":            {finished, {AtLeast: 2 * time.Second}},
+		"within 1.001s, measured after 1 of 2 faults":        {finished, {AtLeast: time.Second}},
 	} {
 		require.Equal(t, want, DescribeRecovery((&Result{Faults: all}).Kinds()...))
 	}

@@ -42,7 +42,7 @@ func (r *Result) Coverage() Coverage {
 
 // String returns the coverage as one line.
 func (c Coverage) String() string {
-	text := fmt.Sprintf("%s of %s requested operations/s; %s injected, %d not run", human.Thousands(c.Rate),
+	text := fmt.Sprintf("%s operations/s (limit %s); %s injected, %d not run", human.Thousands(c.Rate),
 		human.Thousands(c.RequestedRate), human.Count(c.FaultsInjected, "fault"), c.FaultsNotRun)
 	if c.Busy {
 		text += "; busy machine"

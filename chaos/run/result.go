@@ -68,6 +68,8 @@ type Result struct {
 	// CPUWait is the share of the time in which the harness's threads were ready to run that they
 	// spent waiting for a CPU. It is 0 if the system does not report that.
 	CPUWait float64
+	// Simulated is true for a run of the simulator of complete nodes, whose times are virtual.
+	Simulated bool
 
 	History   *history.History
 	Check     verdict.Result

@@ -72,10 +72,14 @@ func DescribeRecovery(kinds ...Kind) string {
 		all.Worst, all.AtLeast = max(all.Worst, k.Worst), max(all.AtLeast, k.AtLeast)
 	}
 	switch {
+	case all.AtLeast >= healTimeout:
+		return fmt.Sprintf("at least %v (timed out)", all.AtLeast.Truncate(time.Millisecond))
 	case all.AtLeast > all.Worst:
-		return fmt.Sprintf("at least %v (unfinished)", all.AtLeast.Truncate(time.Millisecond))
+		return fmt.Sprintf("at least %v (then the next fault began)", all.AtLeast.Truncate(time.Millisecond))
+	case all.Injected == 0:
+		return "not measured (no faults)"
 	case all.Judged == 0:
-		return "not measured"
+		return "not measured (faults overlapped, or the run ended)"
 	}
 	roundedUp := (all.Worst + time.Millisecond - 1).Truncate(time.Millisecond)
 	return fmt.Sprintf("within %v, measured after %d of %s", roundedUp, all.Judged, human.Count(all.Injected, "fault"))

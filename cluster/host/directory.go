@@ -79,7 +79,7 @@ func (h *Host) watchDirectory() {
 		case <-ticker.C:
 		}
 		if err := h.fs.Check(); err != nil {
-			h.fail(fmt.Errorf("%w. Verify that data-dir leads to this node's data, and start the node again", err))
+			h.fail(fmt.Errorf("%w. If that is unexpected, verify that data-dir leads to this node's data", err))
 		} else if isDirectoryGone(h.fs, h.config.DataDir) {
 			h.fail(fmt.Errorf("data directory %s: %w", h.config.DataDir, errDirectoryGone))
 		}

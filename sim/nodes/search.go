@@ -170,8 +170,7 @@ func (c *command) search(ctx context.Context, p program) (err error) {
 	if s.Unchecked > 0 {
 		seeds += ", " + human.Thousands(s.Unchecked) + " of them not fully checked"
 	}
-	c.printVerdict("%s: %s; see %s/last for the history and report of seed %d",
-		verdict, seeds, reportsDir, kept.seed)
+	c.printVerdict("%s: %s; see %s/last/index.html for seed %d", verdict, seeds, reportsDir, kept.seed)
 	return nil
 }
 
@@ -201,10 +200,12 @@ func (c *command) printTotals(last *result, elapsed time.Duration) {
 	} else if s.Unchecked > 0 {
 		c.printWrapped("unchecked  in %s a check had too little evidence\n", human.Count(s.Unchecked, "seed"))
 	}
-	label := "not judged"
+	if len(s.NotJudged) > 0 {
+		c.printWrapped("tolerated  Faults and lowered limits may fail calls, delay expiries, and block keep-alives " +
+			"until a lease or lock expires. The strict phase is a period without faults. Not violations:\n")
+	}
 	for _, what := range slices.Sorted(maps.Keys(s.NotJudged)) {
-		c.printWrapped("%-10s %s: %s\n", label, what, human.Thousands(s.NotJudged[what]))
-		label = ""
+		c.printWrapped("             %s: %s\n", what, human.Thousands(s.NotJudged[what]))
 	}
 	c.printWrapped("engine     %s\n", engine.Named(s.Engine))
 	if err := faults.CheckEngine(s.Engine, faults.Wipe); err != nil {

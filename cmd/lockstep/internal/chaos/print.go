@@ -17,7 +17,7 @@ import (
 )
 
 // printResult prints the verdict of a run, and then its statistics. These are longer than a screen,
-// so the verdict is repeated after them.
+// so the results of the checks come last, and the verdict is repeated after them.
 func (s *settings) printResult(r *run.Result, dir string) {
 	verdict := formatVerdict(r)
 	tested := "tested: " + r.Coverage().String()
@@ -26,13 +26,13 @@ func (s *settings) printResult(r *run.Result, dir string) {
 		strings.Join(slices.Concat([]string{verdict}, r.Failures, r.Unchecked), "\n  "), tested)
 	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
-	total := r.Load.Total
-	leases := ""
+	total, p := r.Load.Total, r.Options.Plan
+	row("seed", "%d, %s", p.Seed, human.Count(p.Nodes, "node"))
 	if (s.Driver == driverNative || s.Driver == driverEtcdAPI) && len(s.Targets) == 0 {
-		leases = fmt.Sprintf(", lease reads %v, peer transport %s",
-			r.Options.Plan.Node.LeaseReads, s.choosePeerTransport(r.Options.Plan))
+		reads := map[bool]string{false: "a majority confirms each read", true: "reads rely on the leader lease"}
+		peers := map[string]string{"direct": "direct TCP", "grpc": "gRPC", "mixed": "both direct TCP and gRPC"}
+		row("settings", "%s; nodes connect by %s", reads[p.Node.LeaseReads], peers[s.choosePeerTransport(p)])
 	}
-	row("seed", "%d, %s%s", r.Options.Plan.Seed, human.Count(r.Options.Plan.Nodes, "node"), leases)
 	row("store", "%v", r.Options.Driver.Claims())
 	row("load", "%.0f s, %s operations, then %s reads to verify the keys",
 		r.Length.Seconds(), human.Thousands(total.All()), human.Thousands(r.KeysRead))
@@ -44,7 +44,7 @@ func (s *settings) printResult(r *run.Result, dir string) {
 		calm, human.Thousands(perSecond(total.Acknowledged(), r.Length)))
 	quantile := func(q float64) time.Duration { return roundDuration(total.Latencies.Quantile(q)) }
 	if total.Acknowledged() > 0 {
-		row("latency", "if acknowledged, at most: median %v, p99 %v, p99.9 %v",
+		row("latency", "of acknowledged operations, rounded up: median %v, p99 %v, p99.9 %v",
 			quantile(.5), quantile(.99), quantile(.999))
 		row("unavailable", "longest window without an acknowledged write: %v, at %.1f s",
 			roundDuration(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
@@ -52,37 +52,42 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	row("recovery", "%s", run.DescribeRecovery(r.Kinds()...))
 	row("leader changes", "%d observed", r.LeaderChanges())
 	if s := r.Replacements(); s.Count > 0 {
-		row("replaced", "%s without an operator, %d with kills meanwhile: median %v, longest %v",
-			human.Count(s.Count, "node"), s.Interrupted, roundDuration(s.Median), roundDuration(s.Longest))
+		row("replaced", "%s, automatically after a loss of data: median %v, longest %v; %d interrupted by a kill",
+			human.Count(s.Count, "node"), roundDuration(s.Median), roundDuration(s.Longest), s.Interrupted)
 	}
 	row("contended", "at least %s operations overlapped another one on their key", human.Thousands(r.Contended))
 	if most := formatPeakUsage(r); most != "" {
-		row("nodes held", "%s", most)
+		row("peak usage", "%s", most)
+		row("leak check", "covered %d of the processes; each must run for over a minute", r.LivesJudged)
 	}
-	row("check", "%s: %s of %s operations checked, on %s keys, in %v", r.Check.Verdict,
+	t.Flush()
+	s.printOperations(r)
+	s.printFaults(r)
+	s.printSlowdown(r.Slowdown())
+	fmt.Fprintln(out)
+	for _, c := range r.Checks() {
+		row(c.Name, "%s: %s", c.Verdict, c.Detail)
+	}
+	row("history", "%s: %s of %s operations checked, on %s keys, in %v", r.Check.Verdict,
 		human.Thousands(r.Check.Checked), human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()),
 		roundDuration(r.CheckTook))
 	for _, reason := range slices.Sorted(maps.Keys(r.Check.Unchecked)) {
 		row("", "%s not checked: %s", human.Thousands(r.Check.Unchecked[reason]), reason)
 	}
 	row("porcupine", "%s", r.Check.DescribePorcupine())
-	for _, c := range r.Checks() {
-		row(c.Name, "%s: %s", c.Verdict, c.Detail)
-	}
 	t.Flush()
-	s.printOperations(r)
-	s.printFaults(r)
-	s.printSlowdown(r.Slowdown())
+	if r.Verdict() == run.Passed {
+		verdict += ": the history is linearizable, and no other check failed"
+	}
 	fmt.Fprintf(out, "\n%s\n%s\n", verdict, tested)
 	separator := " "
 	if terminal.Columns(s.Out) > 0 {
 		separator = "\n  "
 	}
-	fmt.Fprintf(s.Out, "see %s; the same faults again:%s%s\n", dir, separator, r.Options.Command)
+	fmt.Fprintf(s.Out, "see %s/index.html; the same faults again:%s%s\n", dir, separator, r.Options.Command)
 }
 
-// formatPeakUsage describes the highest resource usage of any node, and how many processes were
-// checked for leaks. It returns "" if no usage was sampled.
+// formatPeakUsage describes the highest resource usage of any node, or returns "" without samples.
 func formatPeakUsage(r *run.Result) string {
 	most := map[string]float64{}
 	for _, u := range r.Usage {
@@ -93,20 +98,19 @@ func formatPeakUsage(r *run.Result) string {
 	if len(most) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(
-		"a sampled peak of %.0f goroutines, %.0f descriptors, %.0f MB; processes old enough to check for leaks: %d",
-		most["go_goroutines"], most["process_open_fds"], most["process_resident_memory_bytes"]/1e6, r.LivesJudged)
+	return fmt.Sprintf("of a node, sampled: %.0f goroutines, %.0f descriptors, %.0f MB",
+		most["go_goroutines"], most["process_open_fds"], most["process_resident_memory_bytes"]/1e6)
 }
 
 func (s *settings) printOperations(r *run.Result) {
-	fmt.Fprintln(s.Out, "\noperations, by kind and then by protocol")
+	fmt.Fprintln(s.Out, "\noperations")
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(t, "  \tdone\tcondition failed\trefused\tunknown\t")
 	line := func(name string, c workload.Counts) {
 		fmt.Fprintf(t, "  %s\t%s\t%s\t%s\t%s\t\n", name, human.Thousands(c.Done), human.Thousands(c.ConditionFailed),
 			human.Thousands(c.Refused), human.Thousands(c.Unknown))
 	}
-	for _, group := range []map[string]workload.Counts{r.Load.ByKind, r.Load.ByWay} {
+	for i, group := range []map[string]workload.Counts{r.Load.ByKind, r.Load.ByWay} {
+		fmt.Fprintf(t, "%s\tdone\tcondition failed\trefused\tunknown\t\n", []string{"BY KIND", "BY PROTOCOL"}[i])
 		for _, name := range slices.Sorted(maps.Keys(group)) {
 			line(name, group[name])
 		}

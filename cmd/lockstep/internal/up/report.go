@@ -186,7 +186,8 @@ func formatLinks(p clusterPlan, dir string) string {
 	fmt.Fprintf(&b, "Status page   http://%s/\n", first.Admin)
 	fmt.Fprintf(&b, "Logs          %s\n", quote.Word(dir)+"/"+logName("node-*"))
 	script := func(program string) string { return quote.Word(dir + "/" + program + "/" + startScript) }
-	fmt.Fprintf(&b, "Dashboard     start %s and %s\n", script("prometheus"), script("grafana"))
+	fmt.Fprintf(&b, "Dashboard     start %s (needs Prometheus installed)\n", script("prometheus"))
+	fmt.Fprintf(&b, "              and %s (needs Grafana installed)\n", script("grafana"))
 	return b.String()
 }
 

@@ -211,6 +211,7 @@ func writeReports(r *run.Result, failures []string) error {
 	if len(r.Failures) == 0 {
 		r.Failures = failures
 	}
+	r.Simulated = true
 	return errors.Join(
 		rundir.WriteFile(outcome.CheckFile, func(w io.Writer) error { return report.HTML(w, checked) }),
 		rundir.WriteFile(outcome.ReportFile, func(w io.Writer) error { return chaosreport.HTML(w, r) }))
