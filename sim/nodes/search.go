@@ -170,7 +170,7 @@ func (c *command) search(ctx context.Context, p program) (err error) {
 	if s.Unchecked > 0 {
 		seeds += ", " + human.Thousands(s.Unchecked) + " of them not fully checked"
 	}
-	c.printVerdict("%s: %s; see %s/last/index.html for seed %d", verdict, seeds, reportsDir, kept.seed)
+	c.printVerdict("%s: %s; see %s/last for seed %d", verdict, seeds, reportsDir, kept.seed)
 	return nil
 }
 

@@ -26,13 +26,13 @@ func (s *settings) printResult(r *run.Result, dir string) {
 		strings.Join(slices.Concat([]string{verdict}, r.Failures, r.Unchecked), "\n  "), tested)
 	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
-	total, p := r.Load.Total, r.Options.Plan
-	row("seed", "%d, %s", p.Seed, human.Count(p.Nodes, "node"))
+	total := r.Load.Total
+	leases := ""
 	if (s.Driver == driverNative || s.Driver == driverEtcdAPI) && len(s.Targets) == 0 {
-		reads := map[bool]string{false: "a majority confirms each read", true: "reads rely on the leader lease"}
-		peers := map[string]string{"direct": "direct TCP", "grpc": "gRPC", "mixed": "both direct TCP and gRPC"}
-		row("settings", "%s; nodes connect by %s", reads[p.Node.LeaseReads], peers[s.choosePeerTransport(p)])
+		leases = fmt.Sprintf(", lease reads %v, peer transport %s",
+			r.Options.Plan.Node.LeaseReads, s.choosePeerTransport(r.Options.Plan))
 	}
+	row("seed", "%d, %s%s", r.Options.Plan.Seed, human.Count(r.Options.Plan.Nodes, "node"), leases)
 	row("store", "%v", r.Options.Driver.Claims())
 	row("load", "%.0f s, %s operations, then %s reads to verify the keys",
 		r.Length.Seconds(), human.Thousands(total.All()), human.Thousands(r.KeysRead))
@@ -57,7 +57,7 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	}
 	row("contended", "at least %s operations overlapped another one on their key", human.Thousands(r.Contended))
 	if most := formatPeakUsage(r); most != "" {
-		row("peak usage", "%s", most)
+		row("nodes held", "%s", most)
 		row("leak check", "covered %d of the processes; each must run for over a minute", r.LivesJudged)
 	}
 	t.Flush()
@@ -68,7 +68,7 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	for _, c := range r.Checks() {
 		row(c.Name, "%s: %s", c.Verdict, c.Detail)
 	}
-	row("history", "%s: %s of %s operations checked, on %s keys, in %v", r.Check.Verdict,
+	row("check", "%s: %s of %s operations checked, on %s keys, in %v", r.Check.Verdict,
 		human.Thousands(r.Check.Checked), human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()),
 		roundDuration(r.CheckTook))
 	for _, reason := range slices.Sorted(maps.Keys(r.Check.Unchecked)) {
@@ -82,9 +82,9 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	fmt.Fprintf(out, "\n%s\n%s\n", verdict, tested)
 	separator := " "
 	if terminal.Columns(s.Out) > 0 {
-		separator = "\n  "
+		dir, separator = dir+"/index.html", "\n  "
 	}
-	fmt.Fprintf(s.Out, "see %s/index.html; the same faults again:%s%s\n", dir, separator, r.Options.Command)
+	fmt.Fprintf(s.Out, "see %s; the same faults again:%s%s\n", dir, separator, r.Options.Command)
 }
 
 // formatPeakUsage describes the highest resource usage of any node, or returns "" without samples.
@@ -98,7 +98,7 @@ func formatPeakUsage(r *run.Result) string {
 	if len(most) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("of a node, sampled: %.0f goroutines, %.0f descriptors, %.0f MB",
+	return fmt.Sprintf("a sampled peak of %.0f goroutines, %.0f descriptors and %.0f MB each",
 		most["go_goroutines"], most["process_open_fds"], most["process_resident_memory_bytes"]/1e6)
 }
 
