@@ -279,9 +279,9 @@ groups:
           description: Slow lists and clients that come back late begin again. The history (lockstep kv limits) is too short for them.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstephistorytooshort
 
-      # A client's watch is behind by more than half of the store's history. If it does not catch
-      # up, the watch ends as `compacted`. Let that client do less work for each change, or watch
-      # fewer keys.
+      # A client's watch is behind by more than half of the revisions in the store's history. If it
+      # does not catch up, the watch ends as `compacted`. Let that client do less work for each
+      # change, or watch fewer keys.
       - alert: LockstepWatcherLags
         expr: lockstep_watch_lag_revisions / clamp_min(lockstep_kv_revision - lockstep_kv_oldest_revision, 1000) > 0.5
         for: 2m
@@ -332,8 +332,7 @@ groups:
       # by more than 1%, so a read may miss the newest writes.
       #
       # Stop all nodes, turn off `raft.lease-reads` on each, and start them again. Then synchronize
-      # the clocks, and search the logs for `the machine was suspended`. A short suspension does not
-      # trigger this alert.
+      # the clocks. If a node logs `the machine was suspended`, leave lease reads off.
       - alert: LockstepClockDrift
         expr: abs(lockstep_peer_clock_drift_ratio) * on (job, instance) group_left () lockstep_raft_lease_reads > 0.01
         for: 5m

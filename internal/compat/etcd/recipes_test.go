@@ -57,7 +57,7 @@ func testRecipes(ctx context.Context, t *testing.T, p clusterPair) {
 		{"naming", recipes.naming},
 		{"Sync", recipes.syncEndpoints},
 		{"fragments", recipes.fragments},
-		{"progress during writes", recipes.progress},
+		{"progress notifications", recipes.progress},
 	} {
 		addToTable("clientv3", r.name, works)
 		for _, c := range []*cluster{p.etcd, p.lockstep} {

@@ -85,9 +85,10 @@ func TestMovingFromEtcdAndBack(t *testing.T) {
 	}
 }
 
-// namesInTable returns the code spans of one column of the page's table of flags.
+// namesInTable returns the code spans of one column of the table of etcd's flags.
 func namesInTable(t *testing.T, column int) (names []string) {
-	for _, row := range regexp.MustCompile("(?m)^\\| `--.*").FindAllString(readDocument(t, movingPage), -1) {
+	page := readDocument(t, "docs/format/etcd.md")
+	for _, row := range regexp.MustCompile("(?m)^\\| `--.*").FindAllString(page, -1) {
 		for _, m := range regexp.MustCompile("`(.*?)`").FindAllStringSubmatch(strings.Split(row, "|")[column], -1) {
 			names = append(names, m[1])
 		}
