@@ -50,11 +50,18 @@ func (e missingIdentityError) Unwrap() []error { return []error{e.CorruptionErro
 // for the node of id. That excludes what an interrupted Create or Restore leaves.
 func checkMissingIdentity(fsys vfs.FS, dir string, id Identity) error {
 	r := &recovery{fs: fsys, dir: dir}
-	if r.listSegments() != nil {
+	switch err := r.listSegments(); {
+	case IsDamage(err): // there is no segment
 		return nil
+	case err != nil:
+		return err
+	}
+	_, interrupted, err := nextReplacedDir(fsys, dir)
+	if err != nil {
+		return err
 	}
 	newest := r.sequences[len(r.sequences)-1]
-	if _, interrupted, _ := nextReplacedDir(fsys, dir); newest == 1 && !interrupted {
+	if newest == 1 && !interrupted {
 		return nil // every start begins a new segment
 	}
 	seg, err := peekSegment(fsys, dir, newest)
