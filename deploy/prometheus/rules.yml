@@ -188,9 +188,9 @@ groups:
           description: Until it does, the cluster tolerates one failure less. lockstep status shows its state.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepreplacementstuck
 
-      # A node runs but can't use its data directory, and the cluster has not begun to [replace
-      # it](docs/replace-a-node.md#automatic-replacement). `lockstep status` and the node's log give
-      # the reason and the remedy.
+      # With `auto-replace`, a node that can't use its data directory waits. The cluster has not
+      # begun to [replace it](docs/replace-a-node.md#automatic-replacement). `lockstep status` and the
+      # node's log give the reason and the remedy.
       - alert: LockstepNodeAwaitsReplacement
         expr: lockstep_awaiting_replacement == 1
         for: 2m
