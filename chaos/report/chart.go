@@ -278,7 +278,7 @@ func (d *drawing) drawAxis(top, plotsBottom float64) {
 			anchor = "end"
 		}
 		d.background.Grid(x, top, x, d.y)
-		d.Text("", x, plotsBottom+16, anchor, fmt.Sprintf("%g s", at.Seconds()))
+		d.Text("", x, plotsBottom+22, anchor, fmt.Sprintf("%g s", at.Seconds()))
 		d.Text("", x, d.y+14, anchor, fmt.Sprintf("%g s", at.Seconds()))
 	}
 }
