@@ -292,7 +292,7 @@ groups:
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepwatcherlags
 
       # The cluster has more than 85% of the leases that it allows. At the limit it refuses new
-      # leases and locks. `lockstep lease list` shows the leases' keys, from which you can tell the
+      # leases and locks. `lockstep lease list` shows the leases' keys, which usually identify the
       # program that creates them. Let that program reuse or revoke its leases, or raise
       # `--leases-max` with `lockstep kv limits`.
       - alert: LockstepLeasesNearLimit
