@@ -1,7 +1,8 @@
 // Package gotest runs unchanged Go tests from seeds, for `lockstep sim test`.
 //
 // [Build] compiles the tests with the runtime of package overlay, and [Search.Run] starts a process
-// for each test and seed. The runtime's side is in overlay's _added/runtime/sim_testing.go.
+// for each test and seed. It then shrinks each failure to its [Cause]. The runtime's side is in
+// overlay's _added/runtime: start with sim_testing.go and sim_delay.go.
 //
 // Complete nodes redirect net.Dial to a simulated network. A test's network is simulated at the
 // system calls instead, because tests rely on types such as *net.TCPConn.
@@ -36,10 +37,10 @@ printf "%s\000" "$PWD" "$@" >"$saved/command"`
 
 // A Binary is the compiled tests of one package.
 type Binary struct {
-	importPath string
-	path, dir  string
-	args       []string
-	cpuMax     time.Duration // of one run
+	importPath, modulePath string
+	path, dir              string
+	args                   []string
+	cpuMax                 time.Duration // of one run
 }
 
 // CacheDir creates and returns the directory for the patched sources.
@@ -118,6 +119,7 @@ func readBinary(saved string) (*Binary, error) {
 	}
 	words := strings.Split(strings.TrimSuffix(string(command), "\x00"), "\x00")
 	b.importPath, b.dir = strings.TrimSuffix(info.Path, ".test"), words[0]
+	b.modulePath = info.Main.Path
 	for _, arg := range words[1:] {
 		switch name, value, _ := strings.Cut(arg, "="); name {
 		case "-test.v", "-test.run", "-test.gocoverdir", "-test.coverprofile":

@@ -36,7 +36,8 @@ func FuzzAReplaySelectsTheSameTests(f *testing.F) {
 }
 
 func TestOnlyATestThatRanPasses(t *testing.T) {
-	const report = "\nlockstep sim: run 0x1f took 5ns, sampled memory: false\n"
+	const report = "\nlockstep sim: run 0x1f took 5ns, sampled memory: false, called GC: false\n" +
+		"\nlockstep sim: delays 0\n"
 	for _, c := range []struct {
 		output string
 		exit   process.ExitStatus
@@ -51,9 +52,9 @@ func TestOnlyATestThatRanPasses(t *testing.T) {
 		{"--- FAIL: TestA (0.00s)\nlockstep sim: not simulated: x\n", process.ExitStatus{Code: 2}, NotChecked},
 		{"", process.ExitStatus{Code: -1, Signal: syscall.SIGKILL}, NotChecked},
 	} {
-		assert.Equal(t, c.want, classify(c.output+report, c.exit, "").Status, c.output)
+		assert.Equal(t, c.want, new(Binary).classify(c.output+report, c.exit, "").Status, c.output)
 	}
-	assert.Equal(t, NotChecked, classify("--- PASS: TestA (0.00s)\n", process.ExitStatus{}, "").Status)
+	assert.Equal(t, NotChecked, new(Binary).classify("--- PASS: TestA (0.00s)\n", process.ExitStatus{}, "").Status)
 }
 
 func TestOneUncheckedSeedEndsNoSearchButIsReported(t *testing.T) {

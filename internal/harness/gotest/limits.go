@@ -26,7 +26,7 @@ const (
 )
 
 // watch returns "" when the process has exited, or else the reason to end it.
-func (b *Binary) watch(ctx context.Context, p *process.Process, output *os.File) string {
+func watch(ctx context.Context, p *process.Process, output *os.File, cpuMax time.Duration) string {
 	var cpuSeconds float64
 	var blocked time.Duration
 	for {
@@ -46,8 +46,8 @@ func (b *Binary) watch(ctx context.Context, p *process.Process, output *os.File)
 			blocked, cpuSeconds = 0, stat.CPUTime()
 		}
 		switch {
-		case cpuSeconds > b.cpuMax.Seconds():
-			return fmt.Sprintf("spins or needs over %v of CPU time", b.cpuMax)
+		case cpuSeconds > cpuMax.Seconds():
+			return fmt.Sprintf("spins or needs over %v of CPU time", cpuMax)
 		case blocked > blockedMax:
 			return "blocks in a real system call"
 		case written > outputBytesMax:

@@ -78,7 +78,7 @@ func (f Filter) narrow(name string) string {
 // and TestMain. If those exit early, the package is one test, whose runs show the reason.
 func List(ctx context.Context, binaries []*Binary, f Filter) (tests []*Test, err error) {
 	for _, b := range binaries {
-		r, err := b.run(ctx, "-test.list=.", drawSchedule(0, Standard), firstGOGC)
+		r, err := b.run(ctx, "-test.list=.", drawSchedule(0, Standard), firstGOGC, b.cpuMax)
 		if err != nil {
 			return nil, fmt.Errorf("listing the tests of %s: %w", b.importPath, err)
 		}
@@ -98,4 +98,20 @@ func List(ctx context.Context, binaries []*Binary, f Filter) (tests []*Test, err
 		}
 	}
 	return tests, nil
+}
+
+// Together replaces the tests of each package by one that runs them all in one process. pattern is
+// the argument of -run that has selected them.
+func Together(tests []*Test, pattern string) (packages []*Test) {
+	counts := map[*Binary]int{}
+	for _, t := range tests {
+		counts[t.binary]++
+		if counts[t.binary] == 1 {
+			packages = append(packages, t)
+			continue
+		}
+		last := packages[len(packages)-1]
+		last.Name, last.Pattern = fmt.Sprintf("%d tests together", counts[t.binary]), pattern
+	}
+	return packages
 }

@@ -10,7 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -39,17 +38,34 @@ const (
 // A Run is the result of one test with one seed.
 type Run struct {
 	Status   Status `json:"status"`
-	Reason   string `json:"reason,omitempty"` // why it was not checked
+	Reason   string `json:"reason,omitempty"` // what is not simulated, even if a failure counts
 	Ended    bool   `json:"ended,omitempty"`  // at a limit, so it may hang
 	Seed     uint64 `json:"seed"`
+	Profile  string `json:"profile,omitempty"`
 	Schedule string `json:"schedule,omitempty"`
 	Hash     string `json:"trace_hash,omitempty"`
 	Repeats  *bool  `json:"repeats,omitempty"` // nil unless the seed ran twice
 	Output   string `json:"output,omitempty"`
+	// Failure is the message of the failure that counts, or else of the first.
+	Failure string `json:"failure,omitempty"`
+	Leaked  bool   `json:"leaked,omitempty"` // that failure is a goroutine that can never continue
+	// CalledGC means that the test called runtime.GC, which does nothing.
+	CalledGC bool `json:"called_gc,omitempty"`
 	// SampledMemory means that a background goroutine got zeros for statistics of memory.
 	SampledMemory bool `json:"sampled_memory,omitempty"`
 
+	plan           schedule
 	simulated, cpu time.Duration
+	delays         int
+	keys           []keyRange // the narrowest ranges that contain those delays
+	events         []event    // only if plan.describe is set
+
+	failures      []failure
+	failure       failure // the one of Failure
+	unsupported   string  // what casts doubt on the failures from unsupportedAt on
+	unsupportedAt int     // an offset in Output
+	exceeded      bool    // a limit; Ended is the same, unless the run was not checked anyway
+	anyPassed     bool    // a test or subtest passed, whatever Status is
 }
 
 // command returns the additional variables and the arguments of a run. selector is the flag that
@@ -77,7 +93,8 @@ func (b *Binary) makeTempDir(selector string, seed uint64) (string, error) {
 }
 
 // run starts one process. An error means that there is no result, not that the test failed.
-func (b *Binary) run(ctx context.Context, selector string, s schedule, gogc string) (Run, error) {
+func (b *Binary) run(ctx context.Context, selector string, s schedule, gogc string, cpuMax time.Duration,
+) (Run, error) {
 	temp, err := b.makeTempDir(selector, s.seed)
 	if err != nil {
 		return Run{}, err
@@ -98,7 +115,7 @@ func (b *Binary) run(ctx context.Context, selector string, s schedule, gogc stri
 	if err != nil {
 		return Run{}, err
 	}
-	exceeded := b.watch(ctx, p, output)
+	exceeded := watch(ctx, p, output, min(cpuMax, b.cpuMax))
 	if exceeded != "" {
 		requestStacks(p)
 		defer time.AfterFunc(quitWaitMax, func() { p.Signal(syscall.SIGKILL) }).Stop()
@@ -108,69 +125,24 @@ func (b *Binary) run(ctx context.Context, selector string, s schedule, gogc stri
 	if len(text) == outputBytesMax {
 		exceeded = tooMuchOutput
 	}
-	r := classify(string(text), status, exceeded)
+	r := b.classify(string(text), status, exceeded)
 	r.Reason = strings.Replace(r.Reason, "("+b.dir+"/", "(", 1)
-	r.Seed, r.Schedule = s.seed, s.String()
+	r.Seed, r.Profile, r.Schedule, r.plan = s.seed, s.profile, s.String(), s
+	if !s.describe {
+		r.events = nil
+	}
 	r.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 	return r, errors.Join(err, ctx.Err())
 }
 
-var (
-	subtestLine     = regexp.MustCompile(`=== (?:RUN|CONT) +(\w+/[^/\n]+)`)
-	reportLine      = regexp.MustCompile(`\nlockstep sim: run 0x(\w+) took (\d+ns), sampled memory: (\w+)\n`)
-	unsupportedLine = regexp.MustCompile(`\nlockstep sim: not simulated: (.*)\n`)
-	// Go allows this for a timer or a sync.Cond from outside any bubble, but here all are in one.
-	otherBubbleLine = regexp.MustCompile(`fatal error: .*synctest .* from outside bubble`)
-)
-
-// classify interprets the output of a process. exceeded is the limit at which it was ended, or "".
-func classify(output string, exit process.ExitStatus, exceeded string) Run {
-	r := Run{Status: NotChecked, Output: reportLine.ReplaceAllString(output, "")}
-	if report := reportLine.FindStringSubmatch(output); report != nil {
-		r.Hash, r.SampledMemory = report[1], report[3] == "true"
-		r.simulated, _ = time.ParseDuration(report[2]) // the pattern allows only durations
-	}
-	// The lines of subtests are indented.
-	hasResult := func(word string) bool {
-		return strings.Count(output, "--- "+word+": ") > strings.Count(output, "    --- "+word+": ")
-	}
-	switch unsupported := unsupportedLine.FindStringSubmatch(output); {
-	case unsupported != nil:
-		r.Reason = unsupported[1]
-		before, _, _ := strings.Cut(output, unsupported[0])
-		if started := subtestLine.FindAllStringSubmatch(before, -1); started != nil {
-			last := regexp.QuoteMeta(started[len(started)-1][1])
-			r.Reason += "; for its other subtests, try -- -skip " + quote.Word(last+"$")
-		}
-	case exceeded != "":
-		r.Ended = true
-		r.Reason = fmt.Sprintf("%s, and was ended at %v of virtual time", exceeded, r.simulated.Round(time.Millisecond))
-	case exit.Signal == syscall.SIGKILL:
-		r.Reason = "was killed, perhaps for lack of memory"
-	case exit.Code != 0 && otherBubbleLine.MatchString(output):
-		r.Reason = "shares a timer, channel or sync.Cond between synctest.Test and other code"
-	case exit.Code != 0:
-		r.Status = Failed
-	case r.Hash == "":
-		r.Reason = "redirects stderr, or exits without package os"
-	case hasResult("PASS") && !strings.Contains(output, "testing: warning: no tests to run"):
-		r.Status = Passed
-	case hasResult("FAIL"): // TestMain has ignored it
-		r.Status = Failed
-	default:
-		r.Status = Skipped
-	}
-	return r
-}
-
 // DebugCommand returns the shell command that runs the test's seed under Delve.
-func (t *Test) DebugCommand(profile string) (string, error) {
+func (t *Test) DebugCommand() (string, error) {
 	b, selector := t.binary, "-test.run="+t.Pattern
 	temp, err := b.makeTempDir(selector, t.Seed)
 	if err != nil {
 		return "", err
 	}
-	env, args := b.command(selector, drawSchedule(t.Seed, profile), temp)
+	env, args := b.command(selector, t.plan, temp)
 	dlv := []string{"dlv", "exec", "--allow-non-terminal-interactive", b.path, "--"}
 	return fmt.Sprintf("(cd %s && mkdir -m 700 %s && trap %s EXIT && env %s)", quote.Word(b.dir), quote.Word(temp),
 		quote.Word("rm -rf "+quote.Word(temp)), quote.Words(slices.Concat(env, dlv, args)...)), os.Remove(temp)

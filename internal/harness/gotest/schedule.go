@@ -15,21 +15,30 @@ const (
 	Overloaded = "overloaded"
 )
 
+const (
+	calmStep         = 50 * time.Nanosecond
+	standardStallMax = 5 * time.Millisecond
+)
+
 // A schedule holds the options of the patched runtime's scheduler. A step is the code between two
 // switch points.
 type schedule struct {
 	seed         uint64
-	step         time.Duration // the virtual time of a step
-	switchOneIn  int           // steps for each interruption
+	profile      string
+	switchOneIn  int           // steps for each interruption; 0: none
 	overtakeBits int           // a goroutine waits for up to 2^(bits-1) others; 0: any is next
-	sleepOneIn   int           // interruptions for each stall; 0: no stalls
-	sleepMax     time.Duration // the longest stall
+	sleepOneIn   int           // interruptions for each stall
+	sleepMax     time.Duration // the longest stall that is drawn; 0: no stalls
 	pauseOneIn   int           // stalls for each that stops all goroutines; 0: none does
+	Reduction                  // at first, it removes nothing
+
+	leaks    bool // a goroutine that can never continue is a failure
+	describe bool // the run prints its delays, and what happens during them
 }
 
 // drawSchedule returns the schedule of a seed. Seed 0 is calm: goroutines run in turn.
 func drawSchedule(seed uint64, profile string) schedule {
-	s := schedule{seed: seed, step: 50 * time.Nanosecond, switchOneIn: 50_000, overtakeBits: 1}
+	s := schedule{seed: seed, profile: profile, overtakeBits: 1, Reduction: Reduction{step: calmStep}}
 	if seed == 0 {
 		return s
 	}
@@ -37,8 +46,8 @@ func drawSchedule(seed uint64, profile string) schedule {
 	r := rand.New(rand.NewPCG(seed, 0))
 	s.switchOneIn = pick(r, 3, 10, 50, 500)
 	s.overtakeBits = pick(r, 0, 6, 12)
-	s.step = pick(r, s.step, s.step, µs/5, µs/5, µs, 5*µs)
-	s.sleepMax = pick(r, 0, 0, 100*µs, ms, 5*ms)
+	s.step = pick(r, calmStep, calmStep, µs/5, µs/5, µs, 5*µs)
+	s.sleepMax = pick(r, 0, 0, 100*µs, ms, standardStallMax)
 	stallPerStep := pick(r, µs/5, 2*µs) // on average
 	if profile == Overloaded && r.IntN(5) > 0 {
 		s.step = pick(r, µs/5, µs, 5*µs, 20*µs, 100*µs)
@@ -47,6 +56,7 @@ func drawSchedule(seed uint64, profile string) schedule {
 		stallPerStep = s.sleepMax / pick[time.Duration](r, 100, 500, 2000, 10_000, 50_000)
 	}
 	s.sleepOneIn = max(1, int(s.sleepMax/2/stallPerStep)/s.switchOneIn)
+	s.keys, s.stallMax = []keyRange{{0, keyMax}}, s.sleepMax
 	return s
 }
 
@@ -54,15 +64,22 @@ func pick[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values)
 
 // env returns the variables from which the runtime reads s.
 func (s schedule) env() []string {
+	var keys []string
+	for _, r := range s.keys {
+		keys = append(keys, fmt.Sprintf("%x-%x", r.first, r.last))
+	}
+	bit := map[bool]int{true: 1}
 	return strings.Fields(fmt.Sprintf(
-		"GOSIM_SEED=%d GOSIM_STEP=%d GOSIM_SWITCH=%d GOSIM_OVERTAKE=%d GOSIM_SLEEP=%d GOSIM_SLEEP_MAX=%d GOSIM_PAUSE=%d",
-		s.seed, s.step, s.switchOneIn, s.overtakeBits, s.sleepOneIn, s.sleepMax, s.pauseOneIn))
+		"GOSIM_SEED=%d GOSIM_STEP=%d GOSIM_SWITCH=%d GOSIM_OVERTAKE=%d GOSIM_SLEEP=%d GOSIM_SLEEP_MAX=%d GOSIM_PAUSE=%d "+
+			"GOSIM_KEYS=%s GOSIM_STALL_MAX=%d GOSIM_LONG=%d GOSIM_LEAKS=%d GOSIM_DESCRIBE=%d",
+		s.seed, s.step, s.switchOneIn, s.overtakeBits, s.sleepOneIn, s.sleepMax, s.pauseOneIn,
+		strings.Join(keys, ","), s.stallMax, bit[s.long], bit[s.leaks], bit[s.describe]))
 }
 
 // String describes what helps to distinguish a race from a short timeout.
 func (s schedule) String() string {
-	if s.sleepMax == 0 {
+	if s.stallMax == 0 {
 		return fmt.Sprintf("steps of %v, no stalls", s.step)
 	}
-	return fmt.Sprintf("steps of %v, stalls of up to %v", s.step, s.sleepMax)
+	return fmt.Sprintf("steps of %v, stalls of up to %v", s.step, s.stallMax)
 }

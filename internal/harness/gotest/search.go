@@ -1,10 +1,9 @@
 package gotest
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -17,37 +16,51 @@ type Test struct {
 	Name    string `json:"name"`
 	Pattern string `json:"-"` // selects the test with -run
 
-	// Run is the one with the most severe status, and among those with the lowest seed.
+	// Run is the one with the most severe status. Among those it has a failure if any has, and then
+	// the lowest seed.
 	Run
-	Replay     string         `json:"replay,omitempty"` // left to the caller
-	Runs       map[Status]int `json:"runs"`
-	Twice      int            `json:"twice"`                // seeds that ran twice
-	Differed   int            `json:"differed"`             // those of them whose runs differed
-	FailsCalm  bool           `json:"fails_calm,omitempty"` // it failed with seed 0 too
-	Simulated  float64        `json:"simulated_seconds"`
-	CPUSeconds float64        `json:"cpu_seconds"`
+	Replay       string         `json:"replay,omitempty"` // left to the caller
+	Runs         map[Status]int `json:"runs"`
+	Twice        int            `json:"twice"`                // seeds that ran twice
+	Differed     int            `json:"differed"`             // those of them whose runs differed
+	FailsCalm    bool           `json:"fails_calm,omitempty"` // it failed with seed 0 too
+	Cause        *Cause         `json:"cause,omitempty"`
+	StandardRuns int            `json:"standard_runs"` // the runs with the standard profile
+	Simulated    float64        `json:"simulated_seconds"`
+	CPUSeconds   float64        `json:"cpu_seconds"`
 
 	binary *Binary
+	calm   func() (Run, error) // the run of seed 0
+	useful int                 // the runs in which some test passed, or failed otherwise
 }
 
 var bySeverity = []Status{Skipped, Passed, NotChecked, FailedOtherwise, Failed}
 
-// isSettled reports whether further seeds are useless. A test that only some seeds leave unchecked
-// may still fail.
+// isSettled reports whether further seeds are useless. A test that is not checked may still fail,
+// unless it never gets anywhere.
 func (t *Test) isSettled() bool {
 	const sampleMin = 3
-	useless := t.Runs[NotChecked] + t.Runs[Skipped]
-	useful := t.Runs[Passed] + t.Runs[FailedOtherwise]
+	useless := t.Runs[NotChecked] + t.Runs[Skipped] + t.Runs[Passed] + t.Runs[FailedOtherwise] - t.useful
 	isEvident := useless >= sampleMin || t.CPUSeconds > runCPUMax.Seconds()
-	return t.Status == Failed || useless > useful && isEvident
+	return t.Status == Failed || (useless > t.useful && isEvident)
 }
 
 func (t *Test) record(r Run) {
-	worse := slices.Index(bySeverity, r.Status) - slices.Index(bySeverity, t.Status)
-	if len(t.Runs) == 0 || worse > 0 || worse == 0 && r.Seed < t.Seed {
+	worse := cmp.Or(
+		slices.Index(bySeverity, r.Status)-slices.Index(bySeverity, t.Status),
+		min(len(r.Failure), 1)-min(len(t.Failure), 1),
+		cmp.Compare(t.Seed, r.Seed),
+	)
+	if len(t.Runs) == 0 || worse > 0 {
 		t.Run = r
 	}
 	t.Runs[r.Status]++
+	if r.Status == Passed || r.Status == FailedOtherwise || (r.Status == NotChecked && r.anyPassed && !r.exceeded) {
+		t.useful++
+	}
+	if r.Profile == Standard {
+		t.StandardRuns++
+	}
 	t.Simulated += r.simulated.Seconds()
 	t.CPUSeconds += r.cpu.Seconds()
 	if r.Repeats != nil {
@@ -63,36 +76,84 @@ type Search struct {
 	From, Seeds uint64        // 0 seeds means no limit
 	For         time.Duration // no further seed starts after this time; 0 means no limit
 	Profile     string
-	Match       string // only a failure whose output contains it counts
-	Repeat      uint64 // every Repeat-th seed runs twice, as all failures do; 0 means none
-	Workers     int
-	FailFast    bool
-	KeepOutput  bool // of runs that pass, too
+	// StandardFirst tries the seeds with the standard profile before Profile. Long stalls break so
+	// many tests that they would often fail the right line for the wrong reason.
+	StandardFirst bool
+	Reduction     *Reduction // replaces the delays of each seed, unless it is nil
+	Match         string     // only a failure whose output contains it counts
+	Leaks         bool       // a goroutine that can never continue is a failure
+	Repeat        uint64     // every Repeat-th seed runs twice, as all failures do; 0 means none
+	Workers       int
+	FailFast      bool
+	KeepOutput    bool // of runs that pass, too
 	// Progress is called after each run, by one goroutine at a time.
 	Progress func(Run)
+	// Shrinking is called before each run that shrinks a failure. If it is nil, none is shrunk.
+	Shrinking func(t *Test, delays int)
 
 	// running is shared by ordinary runs. Those that verify a failure hold it alone, or else a file
 	// that another run has locked would look like a repeatable failure.
 	running sync.RWMutex
 }
 
+// standardSeedsMax limits StandardFirst if Seeds does not. It also gets only half of For.
+const standardSeedsMax = 1000
+
 // Run runs the search, and records the results in tests.
 func (s *Search) Run(ctx context.Context, tests []*Test) error {
 	for _, t := range tests {
 		t.Run, t.Runs = Run{Status: NotChecked, Reason: "did not run"}, map[Status]int{}
+		t.calm = sync.OnceValues(func() (Run, error) {
+			return s.runOnce(ctx, t, drawSchedule(0, Standard), firstGOGC, &s.running)
+		})
 	}
+	began := time.Now()
+	if s.StandardFirst {
+		if err := s.runSeeds(ctx, tests, Standard, cmp.Or(s.Seeds, standardSeedsMax), began, s.For/2); err != nil {
+			return err
+		}
+	}
+	hasFailed := slices.ContainsFunc(tests, func(t *Test) bool { return t.Status == Failed })
+	if !hasFailed || !s.FailFast {
+		if err := s.runSeeds(ctx, tests, s.Profile, s.Seeds, began, s.For); err != nil {
+			return err
+		}
+	}
+	return parallel.For(ctx, s.Workers, len(tests), func(_, i int) error {
+		t := tests[i]
+		if t.Status != Failed {
+			return nil
+		}
+		// A test that never passed may need something that the simulation lacks and can't detect.
+		if t.Runs[Passed] == 0 {
+			calm, err := t.calm()
+			if err != nil {
+				return err
+			}
+			t.FailsCalm = calm.Status == Failed && s.matches(calm)
+		}
+		if s.Shrinking != nil && *t.Repeats {
+			t.Cause = s.findCause(ctx, t)
+		}
+		return nil
+	})
+}
+
+// runSeeds runs up to a number of seeds with one profile. It starts none after began plus length.
+func (s *Search) runSeeds(ctx context.Context, tests []*Test, profile string, seeds uint64, began time.Time,
+	length time.Duration,
+) error {
 	var mu sync.Mutex // guards tests and the next three variables
 	var started uint64
 	var pending []*Test // those that lack the last of the started seeds
 	var stopped bool
-	began := time.Now()
 
 	next := func() (t *Test, seed uint64) {
 		mu.Lock()
 		defer mu.Unlock()
 		pending = slices.DeleteFunc(pending, (*Test).isSettled)
-		isLate := s.For > 0 && time.Since(began) >= s.For
-		mayStart := started == 0 || started != s.Seeds && !isLate
+		isLate := length > 0 && time.Since(began) >= length
+		mayStart := started == 0 || (started != seeds && !isLate)
 		if len(pending) == 0 && mayStart {
 			pending = slices.DeleteFunc(slices.Clone(tests), (*Test).isSettled)
 			started++
@@ -103,11 +164,11 @@ func (s *Search) Run(ctx context.Context, tests []*Test) error {
 		t, pending = pending[0], pending[1:]
 		return t, s.From + started - 1
 	}
-	err := parallel.For(ctx, s.Workers, s.Workers, func(_, _ int) error {
+	return parallel.For(ctx, s.Workers, s.Workers, func(_, _ int) error {
 		for t, seed := next(); t != nil; t, seed = next() {
-			r, err := s.runSeed(ctx, t, seed)
+			r, err := s.runSeed(ctx, t, drawSchedule(seed, profile))
 			mu.Lock()
-			stopped = stopped || err != nil || s.FailFast && r.Status == Failed
+			stopped = stopped || err != nil || (s.FailFast && r.Status == Failed)
 			if err == nil {
 				t.record(r)
 				s.Progress(r)
@@ -119,31 +180,33 @@ func (s *Search) Run(ctx context.Context, tests []*Test) error {
 		}
 		return nil
 	})
-	// A test that never passed may need something that the simulation lacks and can't detect.
-	return errors.Join(err, parallel.For(ctx, s.Workers, len(tests), func(_, i int) error {
-		t := tests[i]
-		if t.Status != Failed || t.Runs[Passed] > 0 {
-			return nil
-		}
-		calm, err := s.runOnce(ctx, t, 0, firstGOGC, &s.running)
-		t.FailsCalm = calm.Status == Failed
-		return err
-	}))
 }
 
 // runSeed runs a test once, or twice to see whether the run repeats.
-func (s *Search) runSeed(ctx context.Context, t *Test, seed uint64) (Run, error) {
+func (s *Search) runSeed(ctx context.Context, t *Test, plan schedule) (Run, error) {
+	if s.Reduction != nil {
+		plan.Reduction = *s.Reduction
+	}
+	run := func(gogc string, lock sync.Locker) (Run, error) {
+		r, err := s.runOnce(ctx, t, plan, gogc, lock)
+		if err != nil {
+			return r, err
+		}
+		return r, s.decide(&r, t.calm)
+	}
 	lock := s.running.RLocker()
-	r, err := s.runOnce(ctx, t, seed, firstGOGC, lock)
-	isSampled := r.Status == Passed && s.Repeat > 0 && (seed-s.From+1)%s.Repeat == 0
-	if err != nil || r.Status != Failed && !isSampled {
+	r, err := run(firstGOGC, lock)
+	isSampled := r.Status == Passed && s.Repeat > 0 && (plan.seed-s.From+1)%s.Repeat == 0
+	if err != nil || (r.Status != Failed && !isSampled) {
 		return r, err
 	}
 	if r.Status == Failed {
 		lock = &s.running
 	}
-	again, err := s.runOnce(ctx, t, seed, secondGOGC, lock)
-	repeats, cpu := again.Status == r.Status && again.Hash == r.Hash, r.cpu+again.cpu
+	again, err := run(secondGOGC, lock)
+	// A limit ends a run at a varying step.
+	isSame := again.Hash == r.Hash || (r.exceeded && again.Failure == r.Failure)
+	repeats, cpu := again.Status == r.Status && isSame, r.cpu+again.cpu
 	if r.Status == Passed && again.Status == Failed {
 		r = again
 	}
@@ -151,21 +214,13 @@ func (s *Search) runSeed(ctx context.Context, t *Test, seed uint64) (Run, error)
 	return r, err
 }
 
-func (s *Search) runOnce(ctx context.Context, t *Test, seed uint64, gogc string, lock sync.Locker) (Run, error) {
+func (s *Search) runOnce(ctx context.Context, t *Test, plan schedule, gogc string, lock sync.Locker) (Run, error) {
 	lock.Lock()
 	defer lock.Unlock()
-	r, err := t.binary.run(ctx, "-test.run="+t.Pattern, drawSchedule(seed, s.Profile), gogc)
-	if r.Status == Failed && !strings.Contains(singleSpaced(r.Output), singleSpaced(s.Match)) {
-		r.Status = FailedOtherwise
-	}
+	plan.leaks = s.Leaks
+	r, err := t.binary.run(ctx, "-test.run="+t.Pattern, plan, gogc, t.binary.cpuMax)
 	if r.Status == Skipped && t.Pattern == noTests {
 		r.Status, r.Reason = NotChecked, "lists no tests"
 	}
-	if r.Status == Passed && !s.KeepOutput {
-		r.Output = ""
-	}
 	return r, err
 }
-
-// singleSpaced removes the differences in white space that copying from a log causes.
-func singleSpaced(text string) string { return strings.Join(strings.Fields(text), " ") }

@@ -121,14 +121,15 @@ var runPatches = []patch{
 		replace("runtime/mgc.go", "if poolcleanup != nil {", "if false {"),
 	}},
 	{reason: "weak pointers, as in unique and crypto/tls, never become nil", edits: []edit{
-		onEntry("runtime/mheap.go", "internal_weak_runtime_registerWeakPointer(", "simKeepAlive(p)"),
+		onEntry("runtime/mheap.go", "internal_weak_runtime_registerWeakPointer(",
+			"SimKeepAlive(p); simAwaitsCollection(nil, nil)"),
 	}},
 	{reason: "finalizers and cleanups never run", edits: []edit{
-		onEntry("runtime/mfinal.go", "SetFinalizer(", "return"),
-		onEntry("runtime/mcleanup.go", "AddCleanup[", "return Cleanup{}"),
+		onEntry("runtime/mfinal.go", "SetFinalizer(", "simAwaitsCollection(finalizer, obj); return"),
+		onEntry("runtime/mcleanup.go", "AddCleanup[", "simAwaitsCollection(cleanup, arg); return Cleanup{}"),
 	}},
 	{reason: "runtime.GC, which yields a varying number of times, does nothing in a run", edits: []edit{
-		onEntry("runtime/mgc.go", "GC(", "if simulated() { simMeasuresMemory(); return }"),
+		onEntry("runtime/mgc.go", "GC(", "if simulated() { simCollect(); return }"),
 	}},
 	{reason: "the collector does not interrupt the cleaning of the timer heap", edits: []edit{
 		replace("runtime/time.go", "if gp.preemptStop {", "if gp.preemptStop && !simulated() {"),
@@ -139,7 +140,7 @@ var runPatches = []patch{
 			"if simulated() { simMeasuresMemory(); *pauses = append((*pauses)[:0], 0, 0, 0); return }"),
 		after("runtime/metrics.go", "data.compute(&agg, &sample.value)", "simClearMetric(&sample.value)"),
 		onEntry("runtime/mprof.go", "ThreadCreateProfile(", "if simulated() { return 0, true }"),
-		onEntry("runtime/debug.go", "NumGoroutine(", "if simulated() { return SimGoroutines(-1) }"),
+		onEntry("runtime/debug.go", "NumGoroutine(", pollPoint+"; if simulated() { return SimGoroutines(-1) }"),
 	}},
 
 	// The network.
@@ -152,6 +153,9 @@ var runPatches = []patch{
 // switchAround gives tests a second switch point, so that a goroutine which is woken can overtake
 // the next statement. A timer sends on the system stack, which allows no defer.
 const switchAround = "simSwitchPoint(); if SimTesting && getg() == getg().m.curg { defer simSwitchPoint() }"
+
+// pollPoint is a switch point that only tests have, in a function that they may poll.
+const pollPoint = "if SimTesting { simSwitchPoint() }"
 
 // maphashHasher is an expression that wraps SimHash in the signature of a map type's Hasher.
 const maphashHasher = "func(p unsafe.Pointer, h uintptr) uintptr " +

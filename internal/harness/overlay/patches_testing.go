@@ -16,11 +16,24 @@ var testPatches = []patch{
 	{reason: "the list of tests is set apart from what TestMain prints", edits: []edit{
 		inTest("testing/testing.go", "listTests(", `fmt.Print("\nlockstep sim: tests\n")`),
 	}},
+	{reason: "the place of each failure is reported", edits: []edit{
+		inTest("testing/testing.go", "(c *common) Fail(", "runtime.SimFailed(c.name)"),
+	}},
+	{reason: "a leaked goroutine can fail the tests", edits: []edit{
+		before("testing/testing.go", "if !anyFailed && race.Errors() > 0 {",
+			"anyFailed = anyFailed || runtime.SimLeaks()"),
+	}},
+	{reason: "the goroutine of a time.AfterFunc has the same identity in any schedule", edits: []edit{
+		before("runtime/time.go", "isFake bool ", "simID uint64"),
+		after("runtime/time.go", "t := new(timeTimer)", "if c == nil { t.simID = simTimerID() }"),
+		after("runtime/time.go", "gp.bubble = bubble", "t.simID++; gp.sim.id, gp.sim.children = t.simID, 0"),
+	}},
 	{reason: "checkers of goroutine leaks don't see the root of the bubble", edits: []edit{
 		replace("runtime/traceback.go", "!showf(gp)", "!showf(gp) || SimTesting && gp == sim.bubble.root"),
 	}},
-	{reason: "the clock, go statements, atomic types, wait groups and system calls are switch points", edits: []edit{
+	{reason: "the clock, len, go statements, atomic types, wait groups and system calls are switch points", edits: []edit{
 		onEntry("runtime/time.go", "time_runtimeNow(", "SimTestPoint()"),
+		onEntry("runtime/chan.go", "chanlen(", pollPoint),
 		onEntry("runtime/proc.go", "Gosched(", "if !getg().sim.atPoint { SimTestPoint() }"),
 		after("runtime/proc.go", "runqput(pp, newg, true)\n\n\t\tif mainStarted {\n\t\t\twakep()\n\t\t}\n\t})",
 			"SimTestPoint()"),
@@ -58,13 +71,13 @@ var testPatches = []patch{
 		onEntry("runtime/sema.go", "poll_runtime_Semacquire(",
 			"if SimTesting { semacquire1(addr, false, 0, 0, waitReasonSyncMutexLock); return }"),
 	}},
-	{reason: "no signal arrives", edits: []edit{
-		inTest("os/signal/signal.go", "Notify(", "return"),
+	{reason: "no signal arrives, but a goroutine that waits for one has not leaked", edits: []edit{
+		inTest("os/signal/signal.go", "Notify(", "runtime.SimKeepAlive(c); return"),
 		inTest("os/signal/signal.go", "cancel(", "return"),
 	}},
 	{reason: "a test that leaves the simulation is not checked", edits: []edit{
 		inTest("syscall/exec_unix.go", "forkExec(",
-			`runtime.SimUnsupported("starts a child process"); return 0, ENOSYS`),
+			`runtime.SimRefuse("starts a child process"); return 0, ENOSYS`),
 		inTest("internal/poll/fd_unix.go", "DupCloseOnExec(",
 			`if fd >= runtime.SimFirstSocket { runtime.SimUnsupported("turns a socket into a file") }`),
 		inTest(syscallFile, "Open(", "simOpenFile(path)"),

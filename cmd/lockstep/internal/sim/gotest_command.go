@@ -1,8 +1,10 @@
 package sim
 
 import (
+	"errors"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
@@ -14,11 +16,13 @@ import (
 // testSettings holds the flags and arguments of `lockstep sim test`.
 type testSettings struct {
 	settings
-	packages, goFlags []string
-	pattern, match    string
-	filter            gotest.Filter
-	repeat            uint64
-	debug             bool
+	packages, goFlags      []string
+	pattern, match         string
+	filter                 gotest.Filter
+	repeat                 uint64
+	debug, leaks, together bool
+	standardFirst          bool
+	reduction              *gotest.Reduction // what follows the colon in --seed, or nil
 }
 
 func newTestCommand() *cobra.Command {
@@ -33,8 +37,11 @@ slow the machine is, and all random numbers, so a failure can be replayed exactl
 Each test gets one seed after another until it fails. Seed 0 is a calm machine. A test that uses what is not simulated, such as a child
 process or statistics of memory, is reported as not checked. What follows -- goes to ` + "`go test`" + `.
 
-A failure is run twice, and reported as not repeatable if the runs differ. Tests that use testing/synctest also run. The patched files of
-Go's runtime are kept in ~/.cache/lockstep; your module and your Go are not changed.
+A failure is run twice, and reported as not repeatable if the runs differ. It is then shrunk to its cause: the fewest delays with which it
+still fails in the same way. That takes up to about 10 CPU seconds for each failure.
+
+Tests that use testing/synctest also run. The patched files of Go's runtime are kept in ~/.cache/lockstep; your module and your Go are not
+changed.
 
 Exit codes: 0 the tests that were checked passed; 1 a seed failed; 2 interrupted, nothing was checked, a test was ended at a limit, or
 --match found only other failures; 64 wrong flags; 65 the tests can't be built; 69 this platform or release of Go is not
@@ -42,6 +49,7 @@ supported.`,
 		Example: `  lockstep sim test ./raft --run LeaderTransfer --seeds 200
   lockstep sim test ./raft --run LeaderTransfer --match 'no leader'
   lockstep sim test ./raft --run LeaderTransfer --seed 17 --debug
+  lockstep sim test ./raft --together --leaks
   lockstep sim test ./... --seeds 20 -- -short -race`,
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := s.complete(c, args); err != nil {
@@ -57,12 +65,37 @@ supported.`,
 	f.StringVar(&s.pattern, "run", "", "select tests by this `pattern`, as go test -run does")
 	f.StringVar(&s.match, "match", "", "search for one failure whose output has this `text`, such as a file and line")
 	input.WordVar(f, &s.Profile, "profile", "",
-		"standard, or overloaded, which adds stalls of up to a second (default: overloaded only with --match)")
-	f.Uint64Var(&s.Seed, "seed", 0, "run only this seed")
+		"standard, or overloaded, which adds stalls of up to a second (default: standard; --match tries both)")
+	f.Var(testSeedFlag{&s}, "seed", "run only this seed, or the shrunk run that a failure has printed as SEED:DELAYS")
 	f.Uint64Var(&s.repeat, "repeat", 10, "run every `N`th seed twice, as all failures are; 1: all, 0: none")
+	f.BoolVar(&s.leaks, "leaks", false, "fail a test that leaves a goroutine which can never continue")
+	f.BoolVar(&s.together, "together", false, "run the tests of a package in one process, as go test does")
 	f.BoolVar(&s.debug, "debug", false, "run one test under the debugger dlv (with --seed)")
 	f.BoolVarP(&s.Verbose, "verbose", "v", false, "print the complete output of one run of each test")
 	return c
+}
+
+// testSeedFlag is the value of --seed: a seed, which a colon and a gotest.Reduction may follow.
+type testSeedFlag struct{ s *testSettings }
+
+// String implements pflag.Value.
+func (testSeedFlag) String() string { return "" }
+
+// Type implements pflag.Value.
+func (testSeedFlag) Type() string { return "seed" }
+
+// Set implements pflag.Value.
+func (f testSeedFlag) Set(text string) (err error) {
+	seed, delays, isShrunk := strings.Cut(text, ":")
+	f.s.reduction = nil
+	f.s.Seed, err = strconv.ParseUint(seed, 0, 64)
+	if err == nil && isShrunk {
+		f.s.reduction, err = gotest.ParseReduction(delays)
+	}
+	if err != nil {
+		return errors.New("write a number, or copy the value from the line \"shrunk:\" of a failure")
+	}
+	return nil
 }
 
 // refusedGoFlag matches the flags with which `go test` runs no tests, or writes files.
@@ -89,8 +122,8 @@ func (s *testSettings) complete(c *cobra.Command, args []string) (err error) {
 	}
 	if s.Profile == "" {
 		s.Profile = gotest.Standard
-		if s.match != "" {
-			s.Profile = gotest.Overloaded
+		if s.match != "" && s.reduction == nil {
+			s.Profile, s.standardFirst = gotest.Overloaded, true
 		}
 	}
 	changed := c.Flags().Changed

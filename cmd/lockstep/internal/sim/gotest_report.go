@@ -41,12 +41,25 @@ func (s *testSettings) reportTests(tests []*gotest.Test, wall time.Duration, int
 		Counts: map[gotest.Status]int{}, Tests: append([]*gotest.Test{}, tests...),
 	}
 	manyPackages := len(tests) > 0 && tests[0].Package != tests[len(tests)-1].Package
-	sampled := 0
+	sampled, collected := 0, 0
 	for _, t := range tests {
 		if t.SampledMemory {
 			sampled++
 		}
-		t.Replay = s.replayTestCommand(t, manyPackages)
+		if t.CalledGC {
+			collected++
+		}
+		if t.Status == gotest.Failed {
+			j.Profile = t.Profile
+		}
+		seed := strconv.FormatUint(t.Seed, 10)
+		if s.reduction != nil {
+			seed += ":" + s.reduction.String()
+		}
+		t.Replay = s.replayTestCommand(t, manyPackages, seed)
+		if t.Cause != nil {
+			t.Cause.Replay = s.replayTestCommand(t, manyPackages, t.Cause.Seed)
+		}
 		j.Counts[t.Status]++
 		j.Simulated += t.Simulated
 		for _, runs := range t.Runs {
@@ -54,13 +67,13 @@ func (s *testSettings) reportTests(tests []*gotest.Test, wall time.Duration, int
 		}
 	}
 	var err, written error
-	j.Verdict, err = j.verdict()
+	j.Verdict, err = j.verdict(s.countTests)
 	if s.JSON != "" {
 		written = s.writeJSONValue(j)
 	}
 
 	order := []gotest.Status{gotest.Failed, gotest.FailedOtherwise, gotest.Passed, gotest.NotChecked, gotest.Skipped}
-	fmt.Fprintf(s.Out, "%s: %s", strings.ToUpper(j.Verdict), human.Count(len(tests), "test"))
+	fmt.Fprintf(s.Out, "%s: %s", strings.ToUpper(j.Verdict), s.countTests(len(tests)))
 	for _, status := range order {
 		if j.Counts[status] > 0 {
 			fmt.Fprintf(s.Out, ", %s %s", human.Thousands(j.Counts[status]), status)
@@ -77,15 +90,26 @@ func (s *testSettings) reportTests(tests []*gotest.Test, wall time.Duration, int
 	}
 	if sampled > 0 {
 		fmt.Fprintf(s.Out, "note: in %s, a background goroutine read statistics of memory, and got zeros\n",
-			human.Count(sampled, "test"))
+			s.countTests(sampled))
+	}
+	if collected > 0 {
+		fmt.Fprintf(s.Out, "note: %s called runtime.GC, which does nothing in the simulation\n", s.countTests(collected))
 	}
 	return cmp.Or(written, err)
 }
 
-func (j *testsJSON) verdict() (string, error) {
+// countTests names what the search counts.
+func (s *testSettings) countTests(n int) string {
+	if s.together {
+		return human.Count(n, "package")
+	}
+	return human.Count(n, "test")
+}
+
+func (j *testsJSON) verdict(countTests func(int) string) (string, error) {
 	switch failed := j.Counts[gotest.Failed]; {
 	case failed > 0:
-		return "failed", exit.New(exit.Failure, "", "%s failed", human.Count(failed, "test"))
+		return "failed", exit.New(exit.Failure, "", "%s failed", countTests(failed))
 	case j.Interrupted:
 		return "interrupted", exit.New(exit.Undecided, "", "interrupted")
 	case j.Counts[gotest.FailedOtherwise] > 0:
@@ -109,22 +133,16 @@ func (s *testSettings) printTest(t *gotest.Test, withPackage bool) {
 	}
 	switch {
 	case t.Status == gotest.Failed:
-		fmt.Fprintf(s.Out, "\n%s failed with seed %d (%s):\n", name, t.Seed, t.Schedule)
-		s.printTestOutput(t.Output)
-		if !*t.Repeats {
-			fmt.Fprintln(s.Out, "  NOT REPEATABLE: a second run of this seed differed. Something outside the simulation\n"+
-				"  affects the test, such as a file that runs share (try --workers 1) or the process ID.")
-		} else if t.FailsCalm {
-			fmt.Fprintln(s.Out, "  It fails on the calm machine of seed 0. If it passes alone in go test, it may need\n"+
-				"  something that the simulation lacks, such as a local server or today's date.")
-		}
-		fmt.Fprintf(s.Out, "  replay: %s\n  debug:  %s\n", t.Replay, s.replayTestCommand(t, withPackage, "--debug"))
+		s.printFailedTest(t, name, withPackage)
 		return
 	case t.Status == gotest.FailedOtherwise:
 		fmt.Fprintf(s.Out, "failed otherwise: %s, in %s\n  replay: %s\n", name, human.Count(t.Runs[t.Status], "run"), t.Replay)
 	case t.Status == gotest.NotChecked:
 		fmt.Fprintf(s.Out, "not checked: %s %s\n", name, t.Reason)
-		if passed := t.Runs[gotest.Passed]; passed > 0 || t.Ended {
+		if t.Failure != "" {
+			fmt.Fprintf(s.Out, "  It then failed, perhaps for that reason: %s\n", shortenFailure(t.Failure))
+		}
+		if passed := t.Runs[gotest.Passed]; passed > 0 || t.Ended || t.Failure != "" {
 			fmt.Fprintf(s.Out, "  %s passed; replay: %s\n", human.Count(passed, "other seed"), t.Replay)
 		}
 	case t.Differed > 0:
@@ -135,6 +153,37 @@ func (s *testSettings) printTest(t *gotest.Test, withPackage bool) {
 	if s.Verbose {
 		s.printTestOutput(t.Output)
 	}
+}
+
+func (s *testSettings) printFailedTest(t *gotest.Test, name string, withPackage bool) {
+	fmt.Fprintf(s.Out, "\n%s failed with seed %d (%s):\n", name, t.Seed, t.Schedule)
+	s.printTestOutput(t.Output)
+	if t.Cause != nil {
+		printCause(s.Out, t, s.reduction != nil)
+	}
+	if t.Reason != "" {
+		fmt.Fprintf(s.Out, "  note: the run is not fully checked: it %s\n", t.Reason)
+	}
+	switch {
+	case !*t.Repeats:
+		fmt.Fprintln(s.Out, "  NOT REPEATABLE: a second run of this seed differed. Something outside the simulation\n"+
+			"  affects the test, such as a file that runs share (try --workers 1) or the process ID.")
+	case t.FailsCalm && !t.Leaked:
+		fmt.Fprintln(s.Out, "  It fails on the calm machine of seed 0. If it passes alone in go test, it may need\n"+
+			"  something that the simulation lacks, such as a local server or today's date.")
+	case s.standardFirst && t.Profile == gotest.Overloaded:
+		fmt.Fprintf(s.Out, "  Only an overloaded machine failed in this way; %s on ordinary machines did not.\n"+
+			"  If the values differ from those in your log, add them to --match.\n", human.Count(t.StandardRuns, "run"))
+	}
+	fmt.Fprintf(s.Out, "  replay: %s\n", t.Replay)
+	seed := strconv.FormatUint(t.Seed, 10)
+	if t.Cause != nil {
+		seed = t.Cause.Seed
+		if s.reduction == nil {
+			fmt.Fprintf(s.Out, "  shrunk: %s\n", t.Cause.Replay)
+		}
+	}
+	fmt.Fprintf(s.Out, "  debug:  %s\n", s.replayTestCommand(t, withPackage, seed, "--debug"))
 }
 
 func (s *testSettings) printTestOutput(output string) {
@@ -154,15 +203,29 @@ func (s *testSettings) printTestOutput(output string) {
 	}
 }
 
-// replayTestCommand returns the command line that repeats a test's reported run.
-func (s *testSettings) replayTestCommand(t *gotest.Test, namePackage bool, more ...string) string {
-	words := s.packages
+// replayTestCommand returns the command line that runs a test with a value of --seed.
+func (s *testSettings) replayTestCommand(t *gotest.Test, namePackage bool, seed string, more ...string) string {
+	words := slices.Clone(s.packages)
 	if namePackage {
 		words = []string{t.Package}
 	}
-	words = slices.Concat(words, []string{"--run", t.Pattern, "--seed", strconv.FormatUint(t.Seed, 10)}, more)
-	if s.Profile != gotest.Standard {
-		words = append(words, "--profile", s.Profile)
+	if t.Pattern != "" {
+		words = append(words, "--run", t.Pattern)
+	}
+	words = slices.Concat(words, []string{"--seed", seed}, more)
+	profile := cmp.Or(t.Profile, s.Profile)
+	needsMatch := t.Status == gotest.Failed && t.Reason != "" && s.match != "" // It may count only so.
+	if needsMatch {
+		words = append(words, "--match", s.match)
+	}
+	if profile != gotest.Standard || needsMatch {
+		words = append(words, "--profile", profile)
+	}
+	if s.together {
+		words = append(words, "--together")
+	}
+	if s.leaks {
+		words = append(words, "--leaks")
 	}
 	if len(s.goFlags) > 0 {
 		words = slices.Concat(words, []string{"--"}, s.goFlags)

@@ -50,6 +50,9 @@ func (s *testSettings) buildTests(ctx context.Context, dir string, flags ...stri
 	if err == nil {
 		tests, err = gotest.List(ctx, binaries, s.filter)
 	}
+	if s.together {
+		tests = gotest.Together(tests, s.pattern)
+	}
 	stop()
 	if ctx.Err() != nil {
 		return nil, exit.New(exit.Undecided, "", "interrupted before any test ran")
@@ -60,25 +63,40 @@ func (s *testSettings) buildTests(ctx context.Context, dir string, flags ...stri
 
 func (s *testSettings) searchTests(ctx context.Context, tests []*gotest.Test) error {
 	var runs, failed, seeds atomic.Int64
+	var shrinking, profile atomic.Value
 	began := time.Now()
 	defer s.showProgress(func() string {
+		if status, ok := shrinking.Load().(string); ok {
+			return status
+		}
 		share := time.Since(began).Seconds() / s.For.Seconds()
 		if s.Seeds > 0 {
-			share = float64(max(runs.Load(), seeds.Load()*int64(len(tests)))) / float64(s.Seeds) / float64(len(tests))
+			share = float64(seeds.Load()) / float64(s.Seeds)
 		}
-		return fmt.Sprintf("%s %s of %s, %d failed", progress.Bar(share, 1),
-			human.Count(int(runs.Load()), "run"), human.Count(len(tests), "test"), failed.Load())
+		status := fmt.Sprintf("%s %s of %s, %d failed", progress.Bar(share, 1),
+			human.Count(int(runs.Load()), "run"), s.countTests(len(tests)), failed.Load())
+		if s.standardFirst && profile.Load() == gotest.Overloaded {
+			status += ", now on overloaded machines"
+		}
+		return status
 	})()
 	search := gotest.Search{
 		From: s.From, Seeds: s.Seeds, For: s.For, Profile: s.Profile, Match: s.match, Repeat: s.repeat,
 		Workers: s.Workers, FailFast: s.FailFast || s.match != "", KeepOutput: s.Verbose,
+		StandardFirst: s.standardFirst, Reduction: s.reduction, Leaks: s.leaks,
 		Progress: func(r gotest.Run) {
 			runs.Add(1)
+			profile.Store(r.Profile)
 			seeds.Store(int64(r.Seed - s.From))
 			if r.Status == gotest.Failed {
 				failed.Add(1)
 			}
 		},
+	}
+	if !s.debug {
+		search.Shrinking = func(t *gotest.Test, delays int) {
+			shrinking.Store(fmt.Sprintf("finding why %s failed: %s left", t.Name, human.Count(delays, "delay")))
+		}
 	}
 	return search.Run(ctx, tests)
 }
@@ -130,7 +148,7 @@ func (s *testSettings) debugTest(ctx context.Context, want *gotest.Test) error {
 		if len(tests) != 1 || tests[0].Status != want.Status || tests[0].Hash != want.Hash {
 			continue
 		}
-		command, err := tests[0].DebugCommand(s.Profile)
+		command, err := tests[0].DebugCommand()
 		if err != nil {
 			return err
 		}

@@ -5,7 +5,6 @@ import (
 	"net"
 	"os"
 	"os/exec"
-	"runtime"
 	"syscall"
 	"testing"
 )
@@ -19,7 +18,6 @@ func TestChild(t *testing.T) {
 }
 
 func TestAllocations(t *testing.T) { testing.AllocsPerRun(1, func() {}) }
-func TestCollector(t *testing.T)   { runtime.GC() }
 func TestDescriptors(t *testing.T) { os.ReadDir("/proc/self/fd") }
 func TestSignal(t *testing.T)      { syscall.Kill(os.Getpid(), syscall.SIGWINCH) }
 func TestUnixSocket(t *testing.T)  { net.Listen("unix", t.TempDir()+"/socket") }

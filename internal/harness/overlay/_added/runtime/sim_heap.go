@@ -111,15 +111,16 @@ func (t *simPointerTable) rebuild() {
 	}
 }
 
-// simKept lists the targets of weak pointers.
+// simKept lists what must stay alive, such as the targets of weak pointers.
 var simKept *simKeptPointer
 
 type simKeptPointer struct {
-	p    unsafe.Pointer
+	p    any
 	next *simKeptPointer
 }
 
-func simKeepAlive(p unsafe.Pointer) {
+// SimKeepAlive keeps p reachable permanently.
+func SimKeepAlive(p any) {
 	kept := &simKeptPointer{p: p} // The allocation may switch goroutines, so it comes first.
 	kept.next, simKept = simKept, kept
 }

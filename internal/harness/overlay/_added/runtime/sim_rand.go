@@ -25,6 +25,9 @@ func simStream() *simRandom {
 	switch gp := getg(); {
 	case gp.m.locks != 0: // The runtime draws for itself, as when it starts a thread.
 		return nil
+	case SimTesting && simulated() && gp.sim.number != 0:
+		simTest.draws++
+		return &gp.sim.random
 	case simulated():
 		return &simStreams.program
 	case gp.goid == 1:
@@ -38,6 +41,9 @@ func simStream() *simRandom {
 func simChoice() uint32 {
 	if !simulated() {
 		return cheaprand()
+	}
+	if gp := getg(); SimTesting && gp.sim.number != 0 {
+		return uint32(gp.sim.choices.next())
 	}
 	return uint32(simStreams.schedule.next())
 }

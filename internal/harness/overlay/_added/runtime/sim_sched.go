@@ -47,17 +47,16 @@ type simG struct {
 	number     uint32 // the order of creation; unlike goid, it ignores the runtime's goroutines
 	locks      uint32 // mutexes that the goroutine holds or waits for
 	busy       uint32 // switch points since the goroutine last blocked by itself
-	turn       uint64 // the switch at which it is due; see simChoose
 	process    uint16
 	atPoint    bool // it is in simSwitchPoint, so a sleep is not its own
 	inDelay    bool // it is in SimOptions.Delay
 	needsBaton bool
+	simTestG
 }
 
 // SimOptions is documented as simrt.Options and gotest's schedule.
 type SimOptions struct {
 	Seed, SwitchOneIn, SleepOneIn uint64
-	OvertakeBits, PauseOneIn      uint64
 	SleepMax, StepTime            int64
 	Trace                         bool
 	DelayOneIn                    uint64
@@ -143,6 +142,9 @@ func simCreate(gp, parent *g, parked bool) {
 		}
 		sim.result.Goroutines++
 		gp.sim = simG{number: uint32(sim.result.Goroutines), process: parent.sim.process, needsBaton: !parked}
+		if SimTesting {
+			simIdentify(gp, parent)
+		}
 	}
 }
 
@@ -174,36 +176,34 @@ func simEnqueue(gp *g) {
 	if sim.waiting == len(sim.runnable) {
 		simFatal("the simulation has over a million runnable goroutines")
 	}
-	if random, bits := &simStreams.schedule, sim.options.OvertakeBits; bits != 0 {
-		scale := uint64(1) << (random.next() % bits)
-		gp.sim.turn = sim.result.Switches + random.next()%scale
-	}
 	sim.runnable[sim.waiting].set(gp)
 	sim.waiting++
+	if SimTesting {
+		simSetTurn(gp)
+		simSiftUp()
+	}
 }
 
-// simChoose returns an index of runnable. A uniform choice almost never starves a goroutine, so
-// with OvertakeBits it takes the earliest turn in a sample.
-func simChoose() uint64 {
-	const sampleMax = 32
-	waiting := uint64(sim.waiting)
-	first := simStreams.schedule.next() >> 32 * waiting >> 32
-	best := first
-	for k := uint64(1); sim.options.OvertakeBits != 0 && k < min(waiting, sampleMax); k++ {
-		if i := (first + k) % waiting; sim.runnable[i].ptr().sim.turn < sim.runnable[best].ptr().sim.turn {
-			best = i
-		}
+// simDequeue removes the next goroutine from those that wait for the baton.
+func simDequeue() *g {
+	var i uint64
+	if !SimTesting {
+		i = simStreams.schedule.next() >> 32 * uint64(sim.waiting) >> 32
 	}
-	return best
+	gp := sim.runnable[i].ptr()
+	sim.waiting--
+	sim.runnable[i] = sim.runnable[sim.waiting]
+	if SimTesting {
+		simSiftDown()
+		simPrintResume(gp)
+	}
+	return gp
 }
 
 // simPick gives a free baton to a goroutine that the seed chooses, and puts it in pp's run queue.
 func simPick(pp *p) {
 	for !sim.batonHeld && sim.waiting > 0 {
-		i := simChoose()
-		gp := sim.runnable[i].ptr()
-		sim.waiting--
-		sim.runnable[i] = sim.runnable[sim.waiting]
+		gp := simDequeue()
 
 		// A frozen goroutine must not keep a mutex only because we interrupted it, or because the
 		// mutex was handed to it: other processes may share that mutex.
@@ -240,17 +240,20 @@ func simSwitchPoint() {
 	if !simulated() || gp != gp.m.curg || gp.m.locks != 0 {
 		return
 	}
+	if SimTesting {
+		simTestStep(gp)
+		return
+	}
 	simDelayPoint()
 	simStep(gp.bubble)
 	simAdvance(gp, sim.options.StepTime)
 	// The sleeps below let time pass, and so hide a busy loop from simStep.
-	if gp.sim.busy++; gp.sim.busy == simStepsMax && !SimTesting {
+	if gp.sim.busy++; gp.sim.busy == simStepsMax {
 		simFatal("livelock: a goroutine of the simulation keeps running, and waits for nothing")
 	}
 	gp.sim.atPoint = true
 	random, o := &simStreams.schedule, &sim.options
-	// A test has no processes that share mutexes, but may be in synctest.Test, where time is exact.
-	maySleep := (gp.sim.locks == 0 || SimTesting) && gp.bubble == sim.bubble
+	maySleep := gp.sim.locks == 0 && gp.bubble == sim.bubble
 	switch {
 	case sim.steps >= simSpinSteps:
 		if sim.steps, sim.spins = 0, sim.spins+1; sim.spins == simStepsMax/simSpinSteps {
@@ -261,12 +264,7 @@ func simSwitchPoint() {
 		Gosched()
 	case random.next() >= sim.threshold:
 	case maySleep && o.SleepOneIn != 0 && o.SleepMax > 0 && random.next()%o.SleepOneIn == 0:
-		nanos := 1 + int64(random.next()%uint64(o.SleepMax))
-		if o.PauseOneIn != 0 && random.next()%o.PauseOneIn == 0 {
-			simAdvance(gp, nanos)
-		} else {
-			timeSleep(nanos)
-		}
+		timeSleep(1 + int64(random.next()%uint64(o.SleepMax)))
 	case sim.waiting > 0:
 		Gosched()
 	}

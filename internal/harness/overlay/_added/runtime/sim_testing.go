@@ -15,17 +15,27 @@ const (
 	// simEpoch is the start of 2027. A test's clock begins within the next second, and not in 2000
 	// as synctest's does, when the certificates in a package's test data were not yet valid.
 	simEpoch = 1798761600e9
+	// simRefusedSteps is how many steps a test gets after a refused call, which it may retry
+	// without end. They take about a CPU second.
+	simRefusedSteps = 2_000_000
 )
 
 // SimTesting is true in the run of a test binary.
 var SimTesting bool
 
 var simTest struct {
-	initialized   bool // the init functions have returned
-	unsupported   string
-	sampledMemory bool
-	start         int64 // in virtual time
-	realStart     int64
+	initialized bool // the init functions have returned
+	checksLeaks bool
+
+	unsupported             string
+	sampledMemory, calledGC bool
+	needsCollector          bool // code outside the standard library has a finalizer or weak pointer
+	missedCollector         bool // and has then called runtime.GC
+
+	steps, draws uint64 // of all goroutines
+	lastStep     uint64 // the step at which the run is ended, or 0
+	start        int64  // in virtual time
+	realStart    int64
 }
 
 // simRunTest is called before the init functions. It returns only if there is no seed.
@@ -40,10 +50,13 @@ func simRunTest() {
 	unlockOSThread()
 	SimTesting = true
 	simTest.realStart = simRealTime()
+	simTest.checksLeaks, simEvents.describe = number("LEAKS") != 0, number("DESCRIBE") != 0
+	simDelays.overtakeBits, simDelays.pauseOneIn = number("OVERTAKE"), number("PAUSE")
+	simDelays.stallMax, simDelays.long = int64(number("STALL_MAX")), number("LONG") != 0
+	simAllow(gogetenv("GOSIM_KEYS"))
 	SimRun(SimOptions{
 		Seed: number("SEED"), SwitchOneIn: number("SWITCH"), SleepOneIn: number("SLEEP"),
-		SleepMax: int64(number("SLEEP_MAX")), StepTime: int64(number("STEP")), OvertakeBits: number("OVERTAKE"),
-		PauseOneIn: number("PAUSE"), Trace: number("TRACE") != 0,
+		SleepMax: int64(number("SLEEP_MAX")), StepTime: int64(number("STEP")), Trace: number("TRACE") != 0,
 	}, simMain)
 }
 
@@ -68,8 +81,10 @@ func simReport() {
 	}
 	if SimTesting {
 		elapsed := sim.bubble.now - simTest.start
-		hash := sim.result.Schedule ^ uint64(simStreams.program) ^ uint64(elapsed)
-		print(simPrefix, "run ", hex(hash), " took ", elapsed, "ns, sampled memory: ", simTest.sampledMemory, "\n")
+		hash := sim.result.Schedule ^ simHash(uint64(elapsed), simTest.draws)
+		print(simPrefix, "run ", hex(hash), " took ", elapsed, "ns, sampled memory: ", simTest.sampledMemory,
+			", called GC: ", simTest.calledGC, "\n")
+		simReportDelays()
 	}
 }
 
@@ -85,6 +100,14 @@ func SimUnsupported(action string) {
 		print(" (", file, ":", line, ")")
 	}
 	print("\n")
+}
+
+// SimRefuse is SimUnsupported for a call that fails.
+func SimRefuse(action string) {
+	SimUnsupported(action)
+	if simTest.lastStep == 0 {
+		simTest.lastStep = simTest.steps + simRefusedSteps
+	}
 }
 
 // SimAbort is SimUnsupported where the test can't continue.
@@ -119,9 +142,48 @@ func simMeasuresMemory() {
 		return
 	}
 	if file, _ := simTestCaller(); file != "" {
-		SimUnsupported("uses statistics of memory or the garbage collector")
+		SimUnsupported("uses statistics of memory")
 	} else {
 		simTest.sampledMemory = true
+	}
+}
+
+// simCollect replaces runtime.GC. Many checkers of leaks call that without needing it, so it only
+// casts doubt on a later failure, and only if the test may be waiting for a finalizer.
+func simCollect() {
+	if !simTest.initialized {
+		return
+	}
+	simTest.calledGC = true
+	if simTest.needsCollector && !simTest.missedCollector {
+		simTest.missedCollector = true
+		simPrintEvent(getg(), "collect", "")
+	}
+	simSwitchPoint()
+}
+
+// simAwaitsCollection is called for a new finalizer, cleanup or weak pointer. A goroutine that a
+// finalizer would wake has not leaked, so what the finalizer would receive stays reachable.
+func simAwaitsCollection(function, argument any) {
+	if !SimTesting {
+		return
+	}
+	if simTest.checksLeaks {
+		SimKeepAlive([]any{function, argument})
+	}
+	var stack [4]uintptr
+	for _, pc := range stack[:callers(1, stack[:])] {
+		name, _, _ := simFrame(pc)
+		for _, prefix := range [...]string{"os.", "os/", "net.", "crypto/", "internal/", "unique."} {
+			if stringslite.HasPrefix(name, prefix) {
+				return
+			}
+		}
+		if stringslite.HasPrefix(name, "runtime.") || stringslite.HasPrefix(name, "weak.") {
+			continue
+		}
+		simTest.needsCollector = true
+		return
 	}
 }
 

@@ -11,5 +11,8 @@ func simTried(locked bool) bool {
 	if locked {
 		runtime.SimLocked()
 	}
+	if runtime.SimTesting {
+		runtime.SimTestPoint() // A test may poll.
+	}
 	return locked
 }

@@ -74,7 +74,7 @@ func simPointer(n uintptr) unsafe.Pointer {
 }
 
 func simRefuse(action string) Errno {
-	runtime.SimUnsupported(action)
+	runtime.SimRefuse(action)
 	return ENOSYS
 }
 

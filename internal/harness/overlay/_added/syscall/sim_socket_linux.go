@@ -146,10 +146,10 @@ func simConcrete(address, like netip.AddrPort) netip.AddrPort {
 // route returns the socket at a concrete address, or nil. It binds s if necessary.
 func (s *simSocket) route(to netip.AddrPort) *simSocket {
 	if !s.local.IsValid() && s.bind(simConcrete(s.local, to)) != 0 {
-		runtime.SimUnsupported("uses all ephemeral ports")
+		runtime.SimRefuse("uses all ephemeral ports")
 	}
 	if !to.Addr().IsLoopback() && to.Port() != 53 {
-		runtime.SimUnsupported("connects to another host, " + to.String())
+		runtime.SimRefuse("connects to another host, " + to.String())
 	}
 	for _, other := range simNet.bound[to.Port()] {
 		if other.kind == s.kind && other.covers(to.Addr()) {

@@ -1,0 +1,142 @@
+package gotest
+
+import (
+	"slices"
+	"time"
+)
+
+// The budget for shrinking one failure. The time is CPU time, so a busy machine gets as far.
+const (
+	shrinkRunsMax = 500
+	shrinkCPUMax  = 10 * time.Second
+)
+
+// A shrinker leaves out the delays of a failing run, as long as it fails in the same way.
+type shrinker struct {
+	// run runs the seed with other delays, and reports whether it fails in the same way.
+	run func(Reduction) (Run, bool)
+
+	kept   Reduction // the best so far
+	delays int       // of its run
+	runs   int
+	cpu    time.Duration
+}
+
+func (s *shrinker) hasBudget() bool { return s.runs < shrinkRunsMax && s.cpu < shrinkCPUMax }
+
+// try keeps a change if the failure remains.
+func (s *shrinker) try(change func(*Reduction)) bool {
+	if !s.hasBudget() {
+		return false
+	}
+	other := s.kept
+	other.keys = slices.Clone(other.keys)
+	change(&other)
+	r, fails := s.run(other)
+	s.runs++
+	s.cpu += r.cpu
+	if r.exceeded {
+		s.cpu += shrinkCPUMax / 4 // It may have waited without using the CPU.
+	}
+	if fails {
+		s.kept, s.delays = other, r.delays
+		s.kept.keys = r.keys
+	}
+	return fails
+}
+
+// tryWithout leaves out the delays of a range. long also lengthens the others.
+func (s *shrinker) tryWithout(keys keyRange, long bool) bool {
+	return s.try(func(r *Reduction) {
+		var rest []keyRange
+		for _, k := range r.keys {
+			if k.first < keys.first {
+				rest = append(rest, keyRange{k.first, min(k.last, keys.first-1)})
+			}
+			if k.last > keys.last {
+				rest = append(rest, keyRange{max(k.first, keys.last+1), k.last})
+			}
+		}
+		r.keys, r.long = rest, r.long || long
+	})
+}
+
+// shrink reports whether it got to the end, where no single delay can be left out.
+func (s *shrinker) shrink() bool {
+	s.speedUp()
+	if len(s.kept.keys) > 0 {
+		s.tryWithout(keyRange{0, keyMax}, false)
+	}
+	for s.hasBudget() && s.halve() {
+	}
+	for s.hasBudget() && (s.keepOne() || s.removeOne()) {
+	}
+	s.speedUp()
+	if s.kept.long {
+		s.try(func(r *Reduction) { r.long = false })
+	}
+	for s.kept.stallMax > time.Microsecond && s.try(func(r *Reduction) { r.stallMax = (r.stallMax / 2).Round(time.Microsecond) }) {
+	}
+	return s.hasBudget() && !slices.ContainsFunc(s.kept.keys, func(k keyRange) bool { return k.first < k.last })
+}
+
+// speedUp tries a milder machine. That comes first, or else the delays that cause a race might be
+// left out because a stall fails the same line.
+func (s *shrinker) speedUp() {
+	for _, limit := range []time.Duration{0, standardStallMax} {
+		if s.kept.stallMax > limit {
+			s.try(func(r *Reduction) { r.stallMax = limit })
+		}
+	}
+	if s.kept.step > calmStep {
+		s.try(func(r *Reduction) { r.step = calmStep })
+	}
+}
+
+// halve splits each range that has several delays, and leaves out a half if it can. It reports
+// whether there was such a range.
+func (s *shrinker) halve() (found bool) {
+	for _, k := range slices.Backward(slices.Clone(s.kept.keys)) {
+		if k.first == k.last || len(s.kept.keys) == rangesMax {
+			continue
+		}
+		found = true
+		middle := k.first + (k.last-k.first)/2
+		lower, upper := keyRange{k.first, middle}, keyRange{middle + 1, k.last}
+		if s.tryWithout(upper, false) || s.tryWithout(lower, false) {
+			continue
+		}
+		if !s.kept.long && (s.tryWithout(upper, true) || s.tryWithout(lower, true)) {
+			continue
+		}
+		for i, k := range s.kept.keys {
+			if k.first <= middle && middle < k.last {
+				s.kept.keys = slices.Replace(s.kept.keys, i, i+1, keyRange{k.first, middle}, keyRange{middle + 1, k.last})
+				break
+			}
+		}
+	}
+	return found
+}
+
+// keepOne tries each range alone, and reports whether one was enough. Delays may be needed only to
+// cancel each other.
+func (s *shrinker) keepOne() bool {
+	return len(s.kept.keys) > 2 && slices.ContainsFunc(slices.Clone(s.kept.keys), func(k keyRange) bool {
+		return s.try(func(r *Reduction) { r.keys, r.long = []keyRange{k}, true })
+	})
+}
+
+// removeOne tries to leave out each range, and reports whether that worked for any.
+func (s *shrinker) removeOne() (removed bool) {
+	for _, k := range slices.Backward(slices.Clone(s.kept.keys)) {
+		if !slices.Contains(s.kept.keys, k) {
+			continue
+		}
+		mayLengthen := !s.kept.long && len(s.kept.keys) > 1
+		if s.tryWithout(k, false) || (mayLengthen && s.tryWithout(k, true)) {
+			removed = true
+		}
+	}
+	return removed
+}

@@ -1,0 +1,96 @@
+package runtime
+
+// After the tests, their goroutines get this much virtual time, and about this many steps.
+const simLingerNanos, simLingerSteps = 60e9, 50_000
+
+// SimLeaks is called after the tests have passed. With GOSIM_LEAKS it lets the remaining goroutines
+// continue, as a later test would. It then prints those that can never continue, and reports
+// whether there are any.
+func SimLeaks() (found bool) {
+	if !simTest.checksLeaks || SimGoroutines(-1) == 1 {
+		return false
+	}
+	isIdle := simLinger()
+	if SimGoroutines(-1) == 1 {
+		return false
+	}
+	simMarkLeaks()
+
+	// The collector misses a mutex that is reachable, such as a global one. Its waiters are leaked
+	// too if no goroutine can run any more, or if all that hold a mutex are stuck themselves.
+	waitsForMutex := func(gp *g) bool {
+		return gp.sim.locks > 0 && readgstatus(gp) == _Gwaiting && gp.waitreason.isMutexWait()
+	}
+	mayUnlock := false
+	forEachG(func(gp *g) {
+		if !isIdle && gp.sim.locks > 0 && !gp.sim.leaked && !waitsForMutex(gp) {
+			mayUnlock = true
+		}
+	})
+	forEachG(func(gp *g) {
+		if simMember(gp, -1) && (gp.sim.leaked || (waitsForMutex(gp) && !mayUnlock)) {
+			simPrintEvent(gp, "leak", gp.waitreason.String())
+			found = true
+		}
+	})
+	return found
+}
+
+// simLinger waits until no other goroutine can run, and reports whether that happened in time.
+func simLinger() bool {
+	gp, timers := getg(), &sim.bubble.timers
+	end, lastStep := sim.bubble.now+simLingerNanos, simTest.steps+simLingerSteps
+	gp.sim.atPoint = true // These waits are no steps, and are not delayed.
+	defer func() { gp.sim.atPoint = false }()
+	for waits := uint64(0); simTest.steps+waits < lastStep; waits++ {
+		switch next := timers.wakeTime(); {
+		case sim.waiting > 0:
+			gp.sim.delay = 8
+			Gosched()
+		case int32(timers.len.Load()) == timers.zombies.Load(): // A zombie is a stopped timer.
+			return true
+		case next > end:
+			return false
+		default:
+			timeSleep(max(next-sim.bubble.now, 0) + 1)
+		}
+	}
+	return false
+}
+
+// simMarkLeaks runs the leak detection of Go's collector. That finds the goroutines which wait for
+// something that no goroutine can reach, except other such goroutines.
+func simMarkLeaks() {
+	// The collector ignores waits for the timers of a bubble, and so a wait for a stopped ticker.
+	systemstack(func() {
+		sim.bubble.timers.lock()
+		sim.bubble.timers.adjust(sim.bubble.now, true) // removes the stopped timers
+		sim.bubble.timers.unlock()
+	})
+	forEachG(func(gp *g) {
+		switch {
+		case gp.bubble != sim.bubble:
+		case gp.waitreason == waitReasonSynctestChanReceive:
+			gp.waitreason = waitReasonChanReceive
+		case gp.waitreason == waitReasonSynctestSelect:
+			gp.waitreason = waitReasonSelect
+		}
+	})
+
+	// This is goroutineLeakGC, which needs the runtime.GC that a run lacks.
+	work.goroutineLeak.pending.Store(true)
+	for work.goroutineLeak.pending.Load() {
+		cycle := work.cycles.Load()
+		gcWaitOnMark(cycle)
+		gcStart(gcTrigger{kind: gcTriggerCycle, n: cycle + 1})
+		gcWaitOnMark(cycle + 1)
+	}
+	systemstack(func() {
+		forEachGRace(func(gp *g) {
+			if readgstatus(gp) == _Gleaked {
+				casgstatus(gp, _Gleaked, _Gwaiting) // The bubble would count it as running.
+				gp.sim.leaked = true
+			}
+		})
+	})
+}
