@@ -16,7 +16,7 @@ const simPrefix = "\nlockstep sim: "
 type event struct {
 	kind      string // fail, leak, collect, delay, resume or step
 	detail    string // the name of the test, what a goroutine waits for, or the kind of delay
-	goroutine string
+	goroutine int
 	time      time.Duration
 	creation  frame   // the go statement
 	stack     []frame // the innermost first, without those of package runtime
@@ -98,7 +98,8 @@ func (b *Binary) cutEvents(output string) (string, []event) {
 			f.ownName = b.ownName(f.file)
 			frames[words[1]] = f
 		case words[0] == "event" && len(words) >= 6:
-			e := event{kind: words[1], detail: words[2], goroutine: words[3], creation: frames[words[5]], offset: rest.Len()}
+			e := event{kind: words[1], detail: words[2], creation: frames[words[5]], offset: rest.Len()}
+			e.goroutine, _ = strconv.Atoi(words[3])
 			e.time, _ = time.ParseDuration(words[4] + "ns")
 			for _, address := range words[6:] {
 				if f := frames[address]; !isRuntime(f.function) {

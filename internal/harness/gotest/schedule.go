@@ -17,6 +17,7 @@ const (
 
 const (
 	calmStep         = 50 * time.Nanosecond
+	standardStepMax  = 5 * time.Microsecond
 	standardStallMax = 5 * time.Millisecond
 )
 
@@ -46,7 +47,7 @@ func drawSchedule(seed uint64, profile string) schedule {
 	r := rand.New(rand.NewPCG(seed, 0))
 	s.switchOneIn = pick(r, 3, 10, 50, 500)
 	s.overtakeBits = pick(r, 0, 6, 12)
-	s.step = pick(r, calmStep, calmStep, µs/5, µs/5, µs, 5*µs)
+	s.step = pick(r, calmStep, calmStep, µs/5, µs/5, µs, standardStepMax)
 	s.sleepMax = pick(r, 0, 0, 100*µs, ms, standardStallMax)
 	stallPerStep := pick(r, µs/5, 2*µs) // on average
 	if profile == Overloaded && r.IntN(5) > 0 {

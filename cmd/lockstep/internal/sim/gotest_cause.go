@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,14 +19,27 @@ const shownGoroutinesMax, shownPlacesMax = 3, 6
 func printCause(out io.Writer, t *gotest.Test, isShrunk bool) {
 	c := t.Cause
 	fmt.Fprintf(out, "  cause: %s\n", summarizeCause(t, isShrunk))
+	// A number would look like the one in a stack trace.
+	var shown []gotest.Goroutine
+	name := func(g gotest.Goroutine) string {
+		if !slices.Contains(shown, g) {
+			shown = append(shown, g)
+		}
+		i := slices.Index(shown, g)
+		return fmt.Sprintf("goroutine %s (%s)", strings.Repeat(string(rune('A'+i%26)), 1+i/26), g.Origin)
+	}
 	for _, d := range c.Delays {
-		fmt.Fprintf(out, "    %s\n", formatDelay(d))
+		times := ""
+		if d.Times > 0 {
+			times = fmt.Sprintf("; the first of %s there", human.Count(d.Times, "delay"))
+		}
+		fmt.Fprintf(out, "    %s%s\n", formatDelay(d, name(d.Goroutine)), times)
 		hidden := max(0, len(d.Meanwhile)-shownGoroutinesMax)
 		if hidden > 0 {
-			fmt.Fprintf(out, "      meanwhile %s, and then:\n", human.Count(hidden, "other goroutine")+" can run")
+			fmt.Fprintf(out, "      [...] --json shows %s more\n", human.Count(hidden, "goroutine"))
 		}
 		for _, a := range d.Meanwhile[hidden:] {
-			fmt.Fprintf(out, "      meanwhile goroutine %s %s\n", a.Goroutine, formatActivity(a))
+			fmt.Fprintf(out, "      meanwhile %s %s\n", name(a.Goroutine), formatActivity(a))
 		}
 	}
 	if c.Failure != t.Failure {
@@ -40,7 +54,7 @@ func summarizeCause(t *gotest.Test, isShrunk bool) string {
 	case c.Count == 0 && c.Step > 0:
 		return fmt.Sprintf("no delay is needed, only a slow machine, with steps of %s", formatSeconds(c.Step))
 	case c.Count == 0 && len(c.Delays) > 0:
-		return "no delay is needed. Busy goroutines take turns on any machine, first here:"
+		return "no delay is needed. Busy goroutines take turns even on a calm machine"
 	case c.Count == 0 && !t.FailsCalm:
 		return "no delay is needed. It depends on a random choice, such as a select's or the order of a map"
 	case c.Count == 0:
@@ -59,7 +73,7 @@ func summarizeCause(t *gotest.Test, isShrunk bool) string {
 	return text
 }
 
-func formatDelay(d gotest.Delay) string {
+func formatDelay(d gotest.Delay, goroutine string) string {
 	place := d.Place.String()
 	if d.Place.Inside != "" {
 		place += ", in " + d.Place.Inside
@@ -71,15 +85,15 @@ func formatDelay(d gotest.Delay) string {
 	}
 	switch d.Kind {
 	case "start":
-		return fmt.Sprintf("goroutine %s is held up%s before it starts", d.Goroutine, length)
+		return fmt.Sprintf("%s is held up%s before it starts", goroutine, length)
 	case "wake":
-		return fmt.Sprintf("goroutine %s is woken, but held up%s at %s", d.Goroutine, length, place)
+		return fmt.Sprintf("%s is woken, but held up%s at %s", goroutine, length, place)
 	case "stall":
-		return fmt.Sprintf("goroutine %s stalls%s at %s", d.Goroutine, length, place)
+		return fmt.Sprintf("%s stalls%s at %s", goroutine, length, place)
 	case "pause":
-		return fmt.Sprintf("the machine stalls%s while goroutine %s is at %s", length, d.Goroutine, place)
+		return fmt.Sprintf("the machine stalls%s while %s is at %s", length, goroutine, place)
 	}
-	return fmt.Sprintf("goroutine %s is held up%s at %s", d.Goroutine, length, place)
+	return fmt.Sprintf("%s is held up%s at %s", goroutine, length, place)
 }
 
 // formatActivity returns a text such as "runs a.go:3, 7, b.go:12 and fails at b.go:13".

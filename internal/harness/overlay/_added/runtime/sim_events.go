@@ -6,17 +6,18 @@ package runtime
 
 const (
 	simFramesMax = 64
-	// simEventsMax limits the printed steps, and separately all other events.
+	// simEventsMax limits the printed steps, the delays, and the other events, each by themselves.
 	simEventsMax = 10_000
 	// simUnwindsMax limits the steps whose stacks are read. Most of them repeat an earlier one.
 	simUnwindsMax = 200_000
 )
 
 var simEvents struct {
-	describe               bool
-	held                   int // goroutines whose delay has been printed and has not ended
-	steps, others, unwinds int
-	printed                [1 << 14]uint64 // a cache of the frames and steps that have been printed
+	describe              bool
+	held                  int // goroutines whose delay has been printed and has not ended
+	steps, delays, others int // events that have been printed
+	unwinds               int
+	printed               [1 << 14]uint64 // a cache of the frames and steps that have been printed
 }
 
 // SimFailed is called when a test or subtest fails.
@@ -46,7 +47,7 @@ func simPrintStep(gp *g) {
 }
 
 // simPrintEvent prints an event with the address of gp's go statement and those of its stack. A
-// step that a goroutine repeats is printed only once between two other events.
+// step that a goroutine repeats is printed once, until a delay begins or ends.
 func simPrintEvent(gp *g, kind, detail string) {
 	var buffer [1 + simFramesMax]uintptr
 	buffer[0] = gp.gopc
@@ -60,9 +61,12 @@ func simPrintEvent(gp *g, kind, detail string) {
 		stack = buffer[:1+gcallers(gp, 0, buffer[1:])]
 	}
 	count := &simEvents.others
-	if kind == "step" {
+	switch kind {
+	case "delay", "resume":
+		count = &simEvents.delays
+	case "step":
 		count = &simEvents.steps
-		hash := simHash(gp.sim.id, uint64(simEvents.others))
+		hash := simHash(gp.sim.id, uint64(simEvents.delays))
 		for _, pc := range stack {
 			hash = simHash(hash, uint64(pc))
 		}

@@ -18,6 +18,9 @@ const (
 	// simRefusedSteps is how many steps a test gets after a refused call, which it may retry
 	// without end. They take about a CPU second.
 	simRefusedSteps = 2_000_000
+	// simCollectNanos is the virtual duration of runtime.GC. Checkers of leaks rely on other
+	// goroutines exiting during it.
+	simCollectNanos = 1e6
 )
 
 // SimTesting is true in the run of a test binary.
@@ -160,6 +163,7 @@ func simCollect() {
 		simPrintEvent(getg(), "collect", "")
 	}
 	simSwitchPoint()
+	SimSleep(simCollectNanos)
 }
 
 // simAwaitsCollection is called for a new finalizer, cleanup or weak pointer. A goroutine that a
