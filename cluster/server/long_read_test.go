@@ -2,12 +2,15 @@ package server
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
 	"math"
+	"net"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -28,13 +31,25 @@ const (
 	longReadLimit      = longReadKeys - 10
 )
 
-// longRead reads the first longReadLimit keys of startWithKeys. It calls begun when the response
-// has begun, and returns the keys that it got.
+// longRead reads the first longReadLimit keys of startWithKeys. It calls begun when the server has
+// sent the first key, and returns the keys that it got.
 type longRead func(t *testing.T, own, etcd *testServer, begun func()) (keys []string, err error)
 
-func slowConnection(g *testServer) *grpc.ClientConn {
-	return g.dial(grpc.WithStaticStreamWindowSize(64<<10),
-		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)))
+func slowConnection(g *testServer, options ...grpc.DialOption) *grpc.ClientConn {
+	return g.dial(append(options, grpc.WithStaticStreamWindowSize(64<<10),
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)))...)
+}
+
+// countingConn counts the bytes that are read from a connection.
+type countingConn struct {
+	net.Conn
+	received *atomic.Int64
+}
+
+func (c countingConn) Read(p []byte) (int, error) {
+	n, err := c.Conn.Read(p)
+	c.received.Add(int64(n))
+	return n, err
 }
 
 // receiveKeys reads a stream to its end.
@@ -78,13 +93,18 @@ func decodeLongBody(r *http.Response, begun func(), into any) error {
 
 var longRange = &pb.RangeRequest{Key: []byte("k/"), RangeEnd: []byte("k0"), Limit: longReadLimit}
 
-// callLong makes a unary call of etcd's API. Its response begins with its headers.
+// callLong makes a unary call of etcd's API, and calls begun when a part of the first value has
+// arrived. The headers would not do: the server may send them before it reads the first key.
 func callLong(t *testing.T, etcd *testServer, method string, q, r any, begun func()) error {
-	stream, err := slowConnection(etcd).NewStream(t.Context(), &grpc.StreamDesc{}, method)
+	var received atomic.Int64
+	conn := slowConnection(etcd, grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
+		c, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+		return countingConn{c, &received}, err
+	}))
+	stream, err := conn.NewStream(t.Context(), &grpc.StreamDesc{}, method)
 	require.NoError(t, err)
 	require.NoError(t, stream.SendMsg(q))
-	_, err = stream.Header()
-	require.NoError(t, err)
+	eventually(t, "the first value arrives", func() bool { return received.Load() > longReadValueBytes/10 })
 	begun()
 	return stream.RecvMsg(r)
 }
