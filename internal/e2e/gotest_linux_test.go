@@ -66,11 +66,18 @@ func TestSimTest(t *testing.T) {
 		m.sh(t, 0, "lockstep sim test ./flaky --seed 0")
 		out, _ := m.sh(t, 1, "lockstep sim test ./flaky --from 1 --seeds 200")
 		assert.Regexp(t, `(?s)^FAILED: .*hits_test.go:18: 0 hits`, out)
+		// The seed and the number of delays depend on the release of Go.
+		delay := regexp.MustCompile(`(?s)cause: it needs only 1 of .*?\n(.*)  replay:`).FindStringSubmatch(out)
+		require.NotNil(t, delay, out)
+		assert.Regexp(t, `^ +goroutine A \(go at hits_test.go:13\) is held up`, delay[1])
+		assert.Contains(t, delay[1], "(TestHitIsCounted) runs hits_test.go:16, 17 and fails at hits_test.go:18")
 
 		// dlv may be missing, which decides the exit code.
 		debug := regexp.MustCompile(`debug: (.*)`).FindStringSubmatch(out)[1]
 		out, _ = m.sh(t, 0, debug+" || true")
 		require.Contains(t, out, "gives the same run (failed)")
+		key := regexp.MustCompile(`--seed \d+:(\w+)`).FindStringSubmatch(debug)[1]
+		assert.Contains(t, out, "GOSIM_KEYS="+key+"-"+key+" ", "the debugger gets the shrunk run")
 		file, err := elf.Open(regexp.MustCompile(`\S+/sim\.test`).FindString(out))
 		require.NoError(t, err)
 		defer file.Close()
@@ -84,6 +91,10 @@ func TestSimTest(t *testing.T) {
 			require.Equal(t, gotest.Failed, tests[name].Status, name)
 			assert.True(t, *tests[name].Repeats, name)
 			assert.Equal(t, tests[name].Hash, m.results(t, 1, tests[name].Replay)[name].Hash, name)
+			cause := tests[name].Cause
+			require.NotNil(t, cause, name)
+			assert.LessOrEqual(t, cause.Count, 2, name)
+			assert.Equal(t, cause.Hash, m.results(t, 1, cause.Replay)[name].Hash, name)
 		}
 		assert.Equal(t, gotest.Failed, tests["TestSignalBeforeWork"].Status)
 		assert.True(t, tests["TestLeakInSynctest"].FailsCalm)
@@ -93,9 +104,58 @@ func TestSimTest(t *testing.T) {
 
 	t.Run("match", func(t *testing.T) {
 		const search = "lockstep sim test ./failing --run Timeout --from 1 --seeds 200 --match "
-		m.sh(t, 1, m.results(t, 1, search+"' too slow (a.b)'")["TestShortTimeout"].Replay)
-		out, _ := m.sh(t, 2, search+"s.ow")
+		slow := m.results(t, 1, search+"' too slow (a.b)'")["TestShortTimeout"]
+		m.sh(t, 1, slow.Replay)
+		assert.Equal(t, 200, slow.StandardRuns)
+		out, _ := m.sh(t, 1, search+"slow")
+		assert.Regexp(t, `(?s)cause: only a long stall.*failing_test.go:4\d.*Only an overloaded machine`, out)
+		out, _ = m.sh(t, 2, search+"s.ow")
 		assert.Regexp(t, "^NOT FOUND", out)
+
+		race := m.results(t, 1, "lockstep sim test ./causes --run RaceOrStall --from 1 --match saves")["TestRaceOrStall"]
+		assert.Equal(t, gotest.Standard, race.Profile)
+		assert.Equal(t, "causes_test.go:31: 0 saves", race.Cause.Failure)
+		assert.False(t, race.Cause.LongStall)
+	})
+
+	t.Run("a failure that needs no delay", func(t *testing.T) {
+		out, _ := m.sh(t, 1, "lockstep sim test ./causes --run Random --from 1 --seeds 200")
+		assert.Contains(t, out, "cause: no delay is needed")
+		m.sh(t, 0, "lockstep sim test ./causes --run OnCalmMachine --seed 0")
+	})
+
+	t.Run("together", func(t *testing.T) {
+		m.sh(t, 0, "lockstep sim test ./causes --run OfTwo --seed 1")
+		both := m.results(t, 1, "lockstep sim test ./causes --run OfTwo --seed 1 --together")["2 tests together"]
+		assert.Contains(t, both.Failure, "another test has run")
+		m.sh(t, 1, both.Cause.Replay)
+	})
+
+	t.Run("leaks", func(t *testing.T) {
+		m.sh(t, 0, "lockstep sim test ./leaks --seed 1")
+		tests := m.results(t, 1, "lockstep sim test ./leaks --leaks --from 0 --seeds 5 --repeat 1")
+		for name, test := range tests {
+			assert.Equal(t, strings.HasPrefix(name, "TestLeak"), test.Leaked, "%s\n%s", name, test.Output)
+			assert.Equal(t, test.Leaked, test.Runs[gotest.Passed] == 0, name)
+			assert.Zero(t, test.Differed, name)
+		}
+		out, _ := m.sh(t, 1, tests["TestLeakSenders"].Replay)
+		assert.Regexp(t, `leak: 2 goroutines can never continue \(chan send\):\n.*Senders.func1\n.*leaks_test.go:18\n`, out)
+		assert.NotContains(t, out, "the simulation lacks")
+	})
+
+	t.Run("what is not simulated hides no failure", func(t *testing.T) {
+		tests := m.results(t, 1, "lockstep sim test ./causes --run Hidden --from 1 --seeds 300")
+		for name, test := range tests {
+			require.Equal(t, gotest.Failed, test.Status, name)
+			assert.Regexp(t, "not counted|fails anyway", test.Failure, name)
+			assert.Equal(t, name == "TestHiddenByCollector", test.Reason == "", name)
+			assert.Equal(t, name == "TestHiddenByCollector", test.CalledGC, name)
+			m.sh(t, 1, test.Cause.Replay)
+		}
+		out, _ := m.sh(t, 2, "lockstep sim test ./unchecked --run Child --from 1 --seeds 300")
+		assert.Regexp(t, `(?s)\(\d runs .*It then failed.*function not implemented`, out)
+		m.sh(t, 1, m.results(t, 1, "lockstep sim test ./unchecked --run Child --match implemented")["TestChild"].Replay)
 	})
 
 	t.Run("sockets behave as those of Linux, and none is real", func(t *testing.T) {
@@ -124,12 +184,13 @@ func TestSimTest(t *testing.T) {
 			"Child": "child process", "Allocations": "memory", "DNS": "DNS",
 			"Descriptors": "/proc", "Signal": "signal", "UnixSocket": "Unix socket", "OtherHost": "192.0.2.1:80",
 			"FileTime": "modification time", "Output": "64 MiB", "Spin": "spins", "BlockingCall": "blocks",
-			"SocketFile": "into a file",
+			"SocketFile": "into a file", "RetriedCall": "recvmsg", "Finalizer": "runs no finalizer",
 		} {
 			assert.Equal(t, gotest.NotChecked, tests["Test"+name].Status, name)
 			assert.Contains(t, tests["Test"+name].Reason, reason)
 		}
 		assert.Contains(t, tests["TestSpin"].Output, "unchecked.TestSpin(", "the stacks show where it spins")
+		assert.NotContains(t, tests["TestRetriedCall"].Output, "SIGQUIT", "it is ended before the CPU limit")
 		assert.Equal(t, gotest.Skipped, tests["TestSkipped"].Status)
 		assert.NoDirExists(t, filepath.Join(m.dir, "unchecked/scratch"))
 		m.sh(t, 0, "lockstep sim test ./unchecked ./flaky --run 'Hit|Child' --seed 0")
@@ -141,6 +202,7 @@ func TestSimTest(t *testing.T) {
 			"./flaky --run Nothing": 2, "./simulated --run Synctest/nothing": 2, "./missing": 65, "--run '('": 64,
 			"--match ' '": 64, "--debug": 64, "--seed 1 --seeds 2": 64, "-- -coverprofile=x": 64, "''": 64,
 			"--json ./...": 64, "--json flaky/hits_test.go": 64, "./flaky -- -bogus": 64,
+			"--seed 1:": 64, "--seed 1:x": 64, "--seed 1:step=0": 64, "./flaky --together --run Nothing": 2,
 		} {
 			m.sh(t, code, "lockstep sim test "+args)
 		}

@@ -9,11 +9,16 @@ import (
 
 // A Cause is what remains of a failing run after shrinking.
 type Cause struct {
-	Before    int     `json:"delays_before"`
-	Count     int     `json:"delay_count"`
-	Minimal   bool    `json:"minimal"`                // no single delay can be left out
-	LongStall bool    `json:"long_stall,omitempty"`   // only an overloaded machine delays for so long
-	Step      float64 `json:"step_seconds,omitempty"` // set if the failure needs slow steps
+	Before int `json:"delays_before"`
+	Count  int `json:"delay_count"`
+	// Complete is false if the budget ended before the delays had been tried one by one.
+	Complete bool `json:"complete"`
+	// LongStall means that only an overloaded machine delays a goroutine for so long.
+	LongStall bool `json:"long_stall,omitempty"`
+	// Step is set if the failure needs slow steps.
+	Step float64 `json:"step_seconds,omitempty"`
+	// Random means that no delay is needed, but the random numbers of the seed are.
+	Random bool `json:"random,omitempty"`
 	// Delays has only the most frequent places if there are many. If no delay is needed, it has the
 	// ends of time slices, which interrupt a busy goroutine even on the calm machine.
 	Delays []Delay `json:"delays"`
@@ -27,14 +32,18 @@ type Cause struct {
 	CPUSeconds float64 `json:"cpu_seconds"`
 }
 
-// findCause shrinks a failing run. It returns nil if the shrunk run does not repeat, or after an
-// error, which must not change the verdict.
+// findCause shrinks a failing run. It returns nil if the test is too slow for that, if the shrunk
+// run does not repeat, or after an error, which must not change the verdict.
 func (s *Search) findCause(ctx context.Context, t *Test) *Cause {
 	plan, original := t.plan, t.Run
-	original.cpu /= 2 // It ran twice.
-	run := func(reduction Reduction) (Run, bool) {
+	cost := original.cpu / 2 // The seed ran twice.
+	shrinks := s.Reduction == nil || !s.Reduction.IsExact()
+	if shrinks && cost > shrinkCPUMax/2 {
+		return nil
+	}
+	run := func(reduction Reduction, cpuMax time.Duration) (Run, bool) {
 		plan.Reduction = reduction
-		r, err := t.binary.run(ctx, "-test.run="+t.Pattern, plan, firstGOGC, 2*time.Second+4*original.cpu)
+		r, err := t.binary.run(ctx, "-test.run="+t.Pattern, plan, firstGOGC, cpuMax)
 		i := slices.IndexFunc(r.failures, original.failure.resembles)
 		// A test that leaves the simulation only with fewer delays fails for another reason.
 		if err != nil || i < 0 || !s.matches(r) || (r.unsupported != "" && original.unsupported == "") {
@@ -43,28 +52,35 @@ func (s *Search) findCause(ctx context.Context, t *Test) *Cause {
 		r.failure = r.failures[i]
 		return r, true
 	}
-	shrinker := shrinker{kept: plan.Reduction, delays: original.delays}
+	shrinker := shrinker{ctx: ctx, kept: plan.Reduction, delays: original.delays}
 	shrinker.kept.keys = original.keys
 	shrinker.run = func(reduction Reduction) (Run, bool) {
 		s.Shrinking(t, shrinker.delays)
-		return run(reduction)
+		return run(reduction, time.Second/2+3*cost) // With shorter steps, a busy loop takes more.
 	}
-	minimal := s.Reduction == nil && shrinker.shrink()
+	isComplete := !shrinks || shrinker.shrink()
 
 	kept := shrinker.kept
 	plan.describe = true
-	r, fails := run(kept)
+	r, fails := run(kept, t.binary.cpuMax)
 	if !fails {
 		return nil
 	}
 	c := &Cause{
-		Before: original.delays, Count: r.delays, Minimal: minimal,
+		Before: original.delays, Count: r.delays, Complete: isComplete,
 		Delays: describeDelays(r.events, r.failure), Seed: fmt.Sprintf("%d:%s", t.Seed, kept), Hash: r.Hash,
 		Failure: r.failure.message, Runs: shrinker.runs + 1, CPUSeconds: (shrinker.cpu + r.cpu).Seconds(),
 	}
 	c.LongStall = c.Count > 0 && (kept.stallMax > standardStallMax || kept.step > standardStepMax)
 	if kept.step > calmStep {
 		c.Step = kept.step.Seconds()
+	}
+	if c.Count == 0 && c.Step == 0 {
+		calm, err := t.calm()
+		c.Random = err == nil && !slices.ContainsFunc(calm.failures, r.failure.resembles)
+	}
+	if c.Random {
+		c.Delays = []Delay{}
 	}
 	return c
 }

@@ -13,6 +13,9 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
 )
 
+// abortCode is the exit code of a run that the runtime has ended after an unsupported action.
+const abortCode = 125
+
 var (
 	testLine    = regexp.MustCompile(`=== (?:RUN|CONT) +(\w+(?:/[^/\n]+)?)`)
 	reportLines = regexp.MustCompile(simPrefix + `run 0x(\w+) took (\d+ns), sampled memory: (\w+), called GC: (\w+)\n` +
@@ -24,7 +27,7 @@ var (
 
 // classify interprets the output of a process. exceeded is the limit at which it was ended, or "".
 func (b *Binary) classify(text string, exit process.ExitStatus, exceeded string) Run {
-	r := Run{Status: NotChecked, exceeded: exceeded != ""}
+	r := Run{Status: NotChecked, exceeded: exceeded != "", exitCode: exit.Code}
 	r.readReport(text)
 	output, events := b.cutEvents(reportLines.ReplaceAllString(text, ""))
 	r.Output, r.events = output+formatLeaks(events), events
@@ -35,10 +38,10 @@ func (b *Binary) classify(text string, exit process.ExitStatus, exceeded string)
 	}
 	// A test that passes may still fail tests of its own, to check a library of assertions.
 	if exit.Code != 0 || !hasResult("PASS") {
-		isAborted := r.Hash == "" && unsupportedLine.MatchString(output)
+		isAborted := exit.Code == abortCode && unsupportedLine.MatchString(output)
 		r.failures = b.findFailures(output, events, exit.Code > 0 && !r.exceeded && !isAborted)
 	}
-	r.findUnsupported(output, events)
+	r.findUnsupported(output)
 
 	switch {
 	case r.unsupported != "" && (r.unsupported != needsCollector || len(r.failures) > 0):
@@ -82,10 +85,10 @@ func (r *Run) readReport(text string) {
 const needsCollector = "calls runtime.GC, which runs no finalizer and clears no weak pointer"
 
 // findUnsupported finds what a run did that is not simulated, and where.
-func (r *Run) findUnsupported(output string, events []event) {
+func (r *Run) findUnsupported(output string) {
 	r.unsupportedAt = len(output) + 1
-	if i := slices.IndexFunc(events, func(e event) bool { return e.kind == "collect" }); i >= 0 {
-		r.unsupported, r.unsupportedAt = needsCollector, events[i].offset
+	if at := strings.Index(output, simPrefix+"runtime.GC runs no finalizer\n"); at >= 0 {
+		r.unsupported, r.unsupportedAt = needsCollector, at+1
 	}
 	if at := otherBubbleLine.FindStringIndex(output); at != nil && len(r.failures) > 0 {
 		r.unsupported = "shares a timer, channel or sync.Cond between synctest.Test and other code"
@@ -99,12 +102,15 @@ func (r *Run) findUnsupported(output string, events []event) {
 // skipHint says how to check the rest, if the last test that began in output is not the only one.
 func skipHint(output string) string {
 	started := testLine.FindAllStringSubmatch(output, -1)
-	if len(started) < 2 {
+	if started == nil {
 		return ""
 	}
 	last, others := started[len(started)-1][1], "its other subtests"
 	if !strings.Contains(last, "/") {
 		others = "the other tests"
+		if last == started[0][1] {
+			return ""
+		}
 	}
 	return "; for " + others + ", try -- -skip " + quote.Word(regexp.QuoteMeta(last)+"$")
 }
@@ -155,7 +161,7 @@ func (r *Run) trustedFailures(runCalm func() (Run, error)) (trusted []failure, e
 		}
 		passes := strings.Contains(calm.Output, "--- PASS: "+f.test+" (")
 		if f.test == "" {
-			passes = calm.anyPassed && len(calm.failures) == 0 && calm.Hash != ""
+			passes = calm.exitCode == 0
 		}
 		if passes && calm.unsupported == r.unsupported {
 			trusted = append(trusted, f)

@@ -3,18 +3,23 @@ package gotest
 import (
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 )
 
-// simPrefix begins each line that the patched runtime prints.
-const simPrefix = "\nlockstep sim: "
+const (
+	simPrefix     = "\nlockstep sim: " // begins each line that the patched runtime prints
+	panicFunction = "runtime.gopanic"
+)
+
+var typeArguments = regexp.MustCompile(`\[.*\]`)
 
 // An event is a line of overlay's _added/runtime/sim_events.go.
 type event struct {
-	kind      string // fail, leak, collect, delay, resume or step
+	kind      string // fail, leak, delay, resume or step
 	detail    string // the name of the test, what a goroutine waits for, or the kind of delay
 	goroutine int
 	time      time.Duration
@@ -31,6 +36,11 @@ type frame struct {
 
 func (f frame) isOwn() bool { return f.ownName != "" }
 
+// shortName returns a name such as "http.(*conn).serve".
+func (f frame) shortName() string { return strings.ReplaceAll(path.Base(f.function), "%2e", ".") }
+
+func (f frame) ownPlace() Place { return Place{File: f.ownName, Line: f.line, Own: true} }
+
 // A Place is a line of code, in the user's module if the stack has one.
 type Place struct {
 	File string `json:"file"` // in the user's module, relative to the package or else the module
@@ -44,25 +54,47 @@ func (p Place) String() string { return fmt.Sprintf("%s:%d", p.File, p.Line) }
 
 // place returns the line of the event that means most to the user.
 func (e event) place() Place {
-	stack := append(slices.Clone(e.stack), e.creation)
 	if i := slices.IndexFunc(e.stack, frame.isOwn); i >= 0 {
-		p := Place{File: stack[i].ownName, Line: stack[i].line, Own: true}
+		p := e.stack[i].ownPlace()
 		if i > 0 {
-			p.Inside = stack[i-1].function
+			p.Inside = e.stack[i-1].shortName()
 		}
 		return p
 	}
-	f := stack[max(0, slices.IndexFunc(stack, func(f frame) bool { return !isPrimitive(f.function) }))]
-	if f.isOwn() {
-		return Place{File: f.ownName, Line: f.line, Own: true}
+	f := e.creation
+	if i := slices.IndexFunc(e.stack, func(f frame) bool { return !isPrimitive(f.function) }); i >= 0 {
+		f = e.stack[i]
 	}
-	return Place{File: path.Base(f.file), Line: f.line, Inside: f.function}
+	if f.isOwn() {
+		return f.ownPlace()
+	}
+	return Place{File: path.Base(f.file), Line: f.line, Inside: f.shortName()}
+}
+
+// ownPlaces returns the lines of the user's code in the stack.
+func (e event) ownPlaces() (places []Place) {
+	for _, f := range e.stack {
+		if f.isOwn() {
+			places = append(places, f.ownPlace())
+		}
+	}
+	return places
 }
 
 // isPrimitive reports whether a function is too general to show what a goroutine is doing.
 func isPrimitive(function string) bool {
-	prefixes := []string{"sync.", "sync/", "time.", "context.", "syscall.", "internal/", "os.", "net."}
-	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(function, prefix) })
+	return hasAnyPrefix(function, "sync.", "sync/", "time.", "context.", "syscall.", "internal/", "os.", "net.")
+}
+
+// isRuntime reports whether a function belongs to the runtime or to its patches. A panic stays
+// visible, since it explains the failure of a test.
+func isRuntime(function string) bool {
+	return function != panicFunction &&
+		hasAnyPrefix(function, "runtime.", "internal/sync.", "sync.runtime_", "sync.sim", "sync/atomic.sim")
+}
+
+func hasAnyPrefix(text string, prefixes ...string) bool {
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(text, prefix) })
 }
 
 // ownName returns the short name of a file in the user's module, or "" for any other file. With
@@ -93,7 +125,7 @@ func (b *Binary) cutEvents(output string) (string, []event) {
 		line, next, _ := strings.Cut(after, "\n")
 		switch words := strings.Split(line, "\t"); {
 		case words[0] == "frame" && len(words) >= 5:
-			f := frame{function: strings.ReplaceAll(words[2], "%2e", "."), file: strings.Join(words[4:], "\t")}
+			f := frame{function: typeArguments.ReplaceAllString(words[2], "[...]"), file: strings.Join(words[4:], "\t")}
 			f.line, _ = strconv.Atoi(words[3]) // 0 if the run was ended in mid-line
 			f.ownName = b.ownName(f.file)
 			frames[words[1]] = f
@@ -114,13 +146,3 @@ func (b *Binary) cutEvents(output string) (string, []event) {
 		output = next
 	}
 }
-
-// isRuntime reports whether a function belongs to the runtime or to its patches. A panic stays
-// visible, since it explains the failure of a test.
-func isRuntime(function string) bool {
-	name := function[strings.LastIndex(function, "/")+1:]
-	isPatch := strings.HasPrefix(name, "sync.sim") || strings.HasPrefix(name, "atomic.simPoint")
-	return isPatch || (strings.HasPrefix(function, "runtime.") && function != panicFunction)
-}
-
-const panicFunction = "runtime.gopanic"

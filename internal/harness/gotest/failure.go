@@ -12,9 +12,15 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// messageLinesMax is how much of a message identifies a failure. With testify, that includes the
-// expected and the actual value.
-const messageLinesMax = 6
+const (
+	// messageLinesMax is how much of a message identifies a failure. With testify, that includes
+	// the expected and the actual value.
+	messageLinesMax = 6
+	// searchedBytesMax limits the search for a failure's message, and for a crash's stack.
+	searchedBytesMax = 64 << 10
+	// The failures of a run are read up to these limits.
+	failuresMax, crashesMax = 300, 10
+)
 
 // A failure is a call of a method such as t.Error, a crash, a data race or a leak.
 type failure struct {
@@ -50,34 +56,29 @@ func (f failure) resembles(other failure) bool {
 // passed or was ended.
 func (b *Binary) findFailures(output string, events []event, exitedWithError bool) (failures []failure) {
 	for _, e := range events {
-		f := failure{offset: e.offset}
-		for _, frame := range e.stack {
-			if frame.isOwn() {
-				f.places += fmt.Sprintf("%s:%d ", frame.ownName, frame.line)
-			}
+		if len(failures) == failuresMax {
+			break
 		}
+		if e.kind != "leak" && e.kind != "fail" {
+			continue
+		}
+		f := failure{offset: e.offset, places: fmt.Sprint(e.ownPlaces())}
 		isPanic := slices.ContainsFunc(e.stack, func(f frame) bool { return f.function == panicFunction })
 		switch {
 		case e.kind == "leak":
 			f.message, f.isLeak = fmt.Sprintf("%s: a goroutine can never continue (%s)", e.place(), e.detail), true
-		case e.kind == "fail" && e.detail != "" && !isPanic: // A mock of testing.T has no name.
+		case e.detail != "" && !isPanic: // A mock of testing.T has no name.
 			f.test, f.message = e.detail, cmp.Or(findMessage(output[:e.offset], e.stack), e.place().String())
 		default:
 			continue
 		}
 		failures = append(failures, f)
 	}
-	if at := crashLine.FindStringIndex(output); at != nil && exitedWithError {
-		f := failure{message: output[at[0]:at[1]], offset: at[0]}
-		for _, line := range stackLine.FindAllStringSubmatch(output[at[1]:], 1000) {
-			if name := b.ownName(line[1]); name != "" {
-				f.places = name + ":" + line[2]
-				break
-			}
-		}
-		failures = append(failures, f)
+	if exitedWithError {
+		failures = append(failures, b.findCrashes(output)...)
 	}
-	if len(failures) == 0 && exitedWithError { // as after log.Fatal, or the wrong output of an example
+	// After log.Fatal, or the wrong output of an example, the last line has to do.
+	if len(failures) == 0 && exitedWithError {
 		text := strings.TrimSuffix(strings.TrimSpace(output), "\nFAIL")
 		failures = append(failures, failure{message: text[strings.LastIndex(text, "\n")+1:], offset: len(output)})
 	}
@@ -85,9 +86,24 @@ func (b *Binary) findFailures(output string, events []event, exitedWithError boo
 	return failures
 }
 
+// findCrashes returns the panics, fatal errors and data races.
+func (b *Binary) findCrashes(output string) (crashes []failure) {
+	for _, at := range crashLine.FindAllStringIndex(output, crashesMax) {
+		f := failure{message: output[at[0]:at[1]], offset: at[0]}
+		stacks := output[at[1]:min(at[1]+searchedBytesMax, len(output))]
+		for _, line := range stackLine.FindAllStringSubmatch(stacks, -1) {
+			if name := b.ownName(line[1]); name != "" {
+				f.places = name + ":" + line[2]
+				break
+			}
+		}
+		crashes = append(crashes, f)
+	}
+	return crashes
+}
+
 // findMessage returns the last message in output that a caller in stack has logged, or "".
 func findMessage(output string, stack []frame) string {
-	const searchedBytesMax = 64 << 10
 	output = output[max(0, len(output)-searchedBytesMax):]
 	start := -1
 	for _, f := range stack {

@@ -79,3 +79,27 @@ func TestOnlyOverloadedMachinesStallForLong(t *testing.T) {
 	}
 	assert.Equal(t, map[string]time.Duration{Standard: 5 * time.Millisecond, Overloaded: time.Second}, longest)
 }
+
+func TestOnlyFilesOfTheUsersModuleAreOwn(t *testing.T) {
+	b := Binary{importPath: "example.com/m/pkg", modulePath: "example.com/m", dir: "/src/m/pkg"}
+	for file, want := range map[string]string{
+		"/src/m/pkg/a.go": "a.go", "example.com/m/pkg/a.go": "a.go", "/src/m/other/b.go": "other/b.go",
+		"example.com/m/b.go": "b.go", "/src/m/vendor/x.org/y/c.go": "", "example.com/m/v2@v2.0.0/c.go": "",
+		"/src/more/c.go": "", "net/http/server.go": "",
+	} {
+		assert.Equal(t, want, b.ownName(file), file)
+	}
+}
+
+// A test can print anything, and a run that is ended stops in mid-line.
+func FuzzAnyOutputCanBeClassified(f *testing.F) {
+	const frame, event = simPrefix + "frame\t0x1\tm.f\t3\tm/a.go\n", simPrefix + "event\t"
+	f.Add(frame + event + "delay\twake\t2\t5\t0x1\t0x1\n" + event + "step\t\t3\t6\t0x1\n    a.go:3: x\n" +
+		event + "fail\tTestA\t3\t7\t0x1\t0x1\n" + event + "leak\tselect\t2\t9\t0x1")
+	f.Add("panic: x\n\tm/a.go:3 +0x1\n" + simPrefix + "not simulated: y\n")
+	f.Fuzz(func(t *testing.T, output string) {
+		r := (&Binary{modulePath: "m"}).classify(output, process.ExitStatus{Code: 1}, "")
+		require.NotEmpty(t, r.failures)
+		assert.LessOrEqual(t, len(describeDelays(r.events, r.failures[0])), describedMax)
+	})
+}

@@ -3,6 +3,7 @@ package gotest
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -23,6 +24,11 @@ type Reduction struct {
 	step     time.Duration // the virtual time of a step
 	stallMax time.Duration // longer stalls are cut to this; with 0, a goroutine only yields
 	long     bool          // each delay is as long as allowed, so that it can replace several
+}
+
+// IsExact reports whether r names each of its delays. Otherwise its shrinking was not finished.
+func (r Reduction) IsExact() bool {
+	return !slices.ContainsFunc(r.keys, func(k keyRange) bool { return k.first < k.last })
 }
 
 // String returns a list such as "4a1f0c000007,stall=5ms,long", or "none".

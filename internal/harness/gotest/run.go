@@ -49,7 +49,7 @@ type Run struct {
 	// Failure is the message of the failure that counts, or else of the first.
 	Failure string `json:"failure,omitempty"`
 	Leaked  bool   `json:"leaked,omitempty"` // that failure is a goroutine that can never continue
-	// CalledGC means that the test called runtime.GC, which does nothing.
+	// CalledGC means that the test called runtime.GC, which collects nothing.
 	CalledGC bool `json:"called_gc,omitempty"`
 	// SampledMemory means that a background goroutine got zeros for statistics of memory.
 	SampledMemory bool `json:"sampled_memory,omitempty"`
@@ -65,7 +65,8 @@ type Run struct {
 	unsupported   string  // what casts doubt on the failures from unsupportedAt on
 	unsupportedAt int     // an offset in Output
 	exceeded      bool    // a limit; Ended is the same, unless the run was not checked anyway
-	anyPassed     bool    // a test or subtest passed, whatever Status is
+	exitCode      int
+	anyPassed     bool // a test or subtest passed, whatever Status is
 }
 
 // command returns the additional variables and the arguments of a run. selector is the flag that

@@ -87,7 +87,7 @@ type Search struct {
 	FailFast      bool
 	KeepOutput    bool // of runs that pass, too
 	// Progress is called after each run, by one goroutine at a time.
-	Progress func(Run)
+	Progress func(*Test, Run)
 	// Shrinking is called before each run that shrinks a failure. If it is nil, none is shrunk.
 	Shrinking func(t *Test, delays int)
 
@@ -171,7 +171,7 @@ func (s *Search) runSeeds(ctx context.Context, tests []*Test, profile string, se
 			stopped = stopped || err != nil || (s.FailFast && r.Status == Failed)
 			if err == nil {
 				t.record(r)
-				s.Progress(r)
+				s.Progress(t, r)
 			}
 			mu.Unlock()
 			if err != nil {

@@ -1,6 +1,7 @@
 package gotest
 
 import (
+	"context"
 	"slices"
 	"time"
 )
@@ -13,6 +14,7 @@ const (
 
 // A shrinker leaves out the delays of a failing run, as long as it fails in the same way.
 type shrinker struct {
+	ctx context.Context
 	// run runs the seed with other delays, and reports whether it fails in the same way.
 	run func(Reduction) (Run, bool)
 
@@ -22,7 +24,9 @@ type shrinker struct {
 	cpu    time.Duration
 }
 
-func (s *shrinker) hasBudget() bool { return s.runs < shrinkRunsMax && s.cpu < shrinkCPUMax }
+func (s *shrinker) hasBudget() bool {
+	return s.runs < shrinkRunsMax && s.cpu < shrinkCPUMax && s.ctx.Err() == nil
+}
 
 // try keeps a change if the failure remains.
 func (s *shrinker) try(change func(*Reduction)) bool {
@@ -36,7 +40,7 @@ func (s *shrinker) try(change func(*Reduction)) bool {
 	s.runs++
 	s.cpu += r.cpu
 	if r.exceeded {
-		s.cpu += shrinkCPUMax / 4 // It may have waited without using the CPU.
+		s.cpu += time.Second // It may have been blocked, without using the CPU.
 	}
 	if fails {
 		s.kept, s.delays = other, r.delays
@@ -61,7 +65,7 @@ func (s *shrinker) tryWithout(keys keyRange, long bool) bool {
 	})
 }
 
-// shrink reports whether it got to the end, where no single delay can be left out.
+// shrink reports whether it got to the end, where each remaining delay is known by itself.
 func (s *shrinker) shrink() bool {
 	s.speedUp()
 	if len(s.kept.keys) > 0 {
@@ -75,9 +79,10 @@ func (s *shrinker) shrink() bool {
 	if s.kept.long {
 		s.try(func(r *Reduction) { r.long = false })
 	}
-	for s.kept.stallMax > time.Microsecond && s.try(func(r *Reduction) { r.stallMax = (r.stallMax / 2).Round(time.Microsecond) }) {
+	halveStalls := func(r *Reduction) { r.stallMax = (r.stallMax / 2).Truncate(time.Microsecond) }
+	for s.kept.stallMax > 0 && s.try(halveStalls) {
 	}
-	return s.hasBudget() && !slices.ContainsFunc(s.kept.keys, func(k keyRange) bool { return k.first < k.last })
+	return s.kept.IsExact()
 }
 
 // speedUp tries a milder machine. That comes first, or else the delays that cause a race might be
@@ -109,11 +114,11 @@ func (s *shrinker) halve() (found bool) {
 		if !s.kept.long && (s.tryWithout(upper, true) || s.tryWithout(lower, true)) {
 			continue
 		}
-		for i, k := range s.kept.keys {
-			if k.first <= middle && middle < k.last {
-				s.kept.keys = slices.Replace(s.kept.keys, i, i+1, keyRange{k.first, middle}, keyRange{middle + 1, k.last})
-				break
-			}
+		// A change to another range may have narrowed this one.
+		i := slices.IndexFunc(s.kept.keys, func(k keyRange) bool { return k.first <= middle && middle < k.last })
+		if i >= 0 {
+			lower.first, upper.last = s.kept.keys[i].first, s.kept.keys[i].last
+			s.kept.keys = slices.Replace(s.kept.keys, i, i+1, lower, upper)
 		}
 	}
 	return found

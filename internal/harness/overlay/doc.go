@@ -26,7 +26,7 @@
 //	The collector clears weak pointers      their targets stay alive
 //	Finalizers and cleanups                 they never run
 //	The collector cuts timer cleaning short it does not in a run
-//	runtime.GC yields                       it does nothing in a run
+//	runtime.GC yields                       it collects nothing in a run
 //	MemStats, GCStats, runtime/metrics      they are zero in a run
 //	The time zone                           simrt.Run selects UTC
 //	The network                             Dial and Listen call the functions of simrt.SetNetwork
@@ -47,7 +47,7 @@
 //     and of the packages sync and internal/runtime/maps. In the complete standard library, look
 //     for new uses of cheaprand, nanotime, Hasher, Gosched, runqput and the field bubble. Verify
 //     that each new waitReason on which a program can block is in simBlocks, and that maps hash
-//     every key with a pointer through SimHash.
+//     every key with a pointer through SimHash. Compare simMarkLeaks with goroutineLeakGC.
 //  4. Run the tests of package simrt with -short=false, and TestSimTest in internal/e2e. They
 //     build programs and compare their runs.
 //  5. Run at least 100 seeds of whole nodes twice, with different values of GOGC. Rare sources show

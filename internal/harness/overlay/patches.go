@@ -128,7 +128,7 @@ var runPatches = []patch{
 		onEntry("runtime/mfinal.go", "SetFinalizer(", "simAwaitsCollection(finalizer, obj); return"),
 		onEntry("runtime/mcleanup.go", "AddCleanup[", "simAwaitsCollection(cleanup, arg); return Cleanup{}"),
 	}},
-	{reason: "runtime.GC, which yields a varying number of times, does nothing in a run", edits: []edit{
+	{reason: "runtime.GC, which yields a varying number of times, collects nothing in a run", edits: []edit{
 		onEntry("runtime/mgc.go", "GC(", "if simulated() { simCollect(); return }"),
 	}},
 	{reason: "the collector does not interrupt the cleaning of the timer heap", edits: []edit{

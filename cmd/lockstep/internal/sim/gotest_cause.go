@@ -34,12 +34,15 @@ func printCause(out io.Writer, t *gotest.Test, isShrunk bool) {
 			times = fmt.Sprintf("; the first of %s there", human.Count(d.Times, "delay"))
 		}
 		fmt.Fprintf(out, "    %s%s\n", formatDelay(d, name(d.Goroutine)), times)
-		hidden := max(0, len(d.Meanwhile)-shownGoroutinesMax)
-		if hidden > 0 {
-			fmt.Fprintf(out, "      [...] --json shows %s more\n", human.Count(hidden, "goroutine"))
+		if len(d.Callers) > 0 {
+			fmt.Fprintf(out, "      called from %s\n", formatPlaces(d.Callers))
 		}
-		for _, a := range d.Meanwhile[hidden:] {
+		activities := selectActivities(d.Meanwhile)
+		for _, a := range activities {
 			fmt.Fprintf(out, "      meanwhile %s %s\n", name(a.Goroutine), formatActivity(a))
+		}
+		if hidden := len(d.Meanwhile) - len(activities); hidden > 0 {
+			fmt.Fprintf(out, "      and %s, which --json shows\n", human.Count(hidden, "other goroutine"))
 		}
 	}
 	if c.Failure != t.Failure {
@@ -55,15 +58,16 @@ func summarizeCause(t *gotest.Test, isShrunk bool) string {
 		return fmt.Sprintf("no delay is needed, only a slow machine, with steps of %s", formatSeconds(c.Step))
 	case c.Count == 0 && len(c.Delays) > 0:
 		return "no delay is needed. Busy goroutines take turns even on a calm machine"
-	case c.Count == 0 && !t.FailsCalm:
-		return "no delay is needed. It depends on a random choice, such as a select's or the order of a map"
+	case c.Random:
+		return "no delay is needed. It depends on a random choice, as in a select or the order of a map"
 	case c.Count == 0:
 		return "no delay is needed"
-	case isShrunk:
+	case isShrunk && !c.LongStall:
 		text = "this run has " + human.Count(c.Count, "delay")
-	case !c.Minimal:
-		text = fmt.Sprintf("not found within the budget; %s of the run's %s are enough",
+	case !c.Complete:
+		text = fmt.Sprintf("the search ended early, with %s of the run's %s left",
 			human.Thousands(c.Count), human.Count(c.Before, "delay"))
+		return text + "; to continue it, run the command after \"shrunk:\""
 	case c.LongStall:
 		text = "only a long stall, so probably a short timeout; " + text
 	}
@@ -75,7 +79,7 @@ func summarizeCause(t *gotest.Test, isShrunk bool) string {
 
 func formatDelay(d gotest.Delay, goroutine string) string {
 	place := d.Place.String()
-	if d.Place.Inside != "" {
+	if d.Place.Inside != "" && d.Place.Inside != d.Goroutine.Origin {
 		place += ", in " + d.Place.Inside
 	}
 	// Only a delay that is long enough for a timer to notice shows its length.
@@ -96,32 +100,45 @@ func formatDelay(d gotest.Delay, goroutine string) string {
 	return fmt.Sprintf("%s is held up%s at %s", goroutine, length, place)
 }
 
-// formatActivity returns a text such as "runs a.go:3, 7, b.go:12 and fails at b.go:13".
-func formatActivity(a gotest.Activity) string {
-	places, last := a.Places, a.Places[len(a.Places)-1]
-	if a.Fails {
-		places = places[:len(places)-1]
+// selectActivities returns the latest activities. If there are many, it takes one of each origin.
+func selectActivities(all []gotest.Activity) (selected []gotest.Activity) {
+	if len(all) <= shownGoroutinesMax {
+		return all
 	}
-	var words, clauses []string
-	file := ""
-	for i, p := range places {
-		switch isSkipped := len(places) > shownPlacesMax && i >= 2 && i < len(places)-3; {
-		case isSkipped && i == 2:
-			words, file = append(words, "..."), ""
-		case isSkipped:
-		case p.File == file:
-			words = append(words, fmt.Sprint(p.Line))
-		default:
-			words, file = append(words, p.String()), p.File
+	for _, a := range slices.Backward(all) {
+		isAlike := func(b gotest.Activity) bool { return a.Goroutine.Origin == b.Goroutine.Origin }
+		if len(selected) < shownGoroutinesMax && !slices.ContainsFunc(selected, isAlike) {
+			selected = slices.Insert(selected, 0, a)
 		}
 	}
-	if len(words) > 0 {
-		clauses = append(clauses, "runs "+strings.Join(words, ", "))
+	return selected
+}
+
+func formatActivity(a gotest.Activity) string {
+	last := len(a.Places) - 1
+	switch {
+	case !a.Fails:
+		return "runs " + formatPlaces(a.Places)
+	case last == 0:
+		return "fails at " + a.Places[last].String()
 	}
-	if a.Fails {
-		clauses = append(clauses, "fails at "+last.String())
+	return fmt.Sprintf("runs %s and fails at %s", formatPlaces(a.Places[:last]), a.Places[last])
+}
+
+// formatPlaces lists the first and the last places. It omits a file that is the previous one.
+func formatPlaces(places []gotest.Place) string {
+	if len(places) > shownPlacesMax {
+		return formatPlaces(places[:2]) + ", ..., " + formatPlaces(places[len(places)-3:])
 	}
-	return strings.Join(clauses, " and ")
+	var words []string
+	for i, p := range places {
+		if i > 0 && p.File == places[i-1].File {
+			words = append(words, fmt.Sprint(p.Line))
+		} else {
+			words = append(words, p.String())
+		}
+	}
+	return strings.Join(words, ", ")
 }
 
 func formatSeconds(seconds float64) string { return human.Span(time.Duration(seconds * 1e9)) }

@@ -2,9 +2,9 @@ package sim
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
@@ -86,14 +86,17 @@ func (testSeedFlag) Type() string { return "seed" }
 
 // Set implements pflag.Value.
 func (f testSeedFlag) Set(text string) (err error) {
-	seed, delays, isShrunk := strings.Cut(text, ":")
+	seed, delays, isShrunk := strings.Cut(input.Unquote(text), ":")
 	f.s.reduction = nil
-	f.s.Seed, err = strconv.ParseUint(seed, 0, 64)
-	if err == nil && isShrunk {
+	f.s.Seed, err = input.Uint(seed)
+	if err != nil {
+		return errors.New("write an integer from 0, such as 17")
+	}
+	if isShrunk {
 		f.s.reduction, err = gotest.ParseReduction(delays)
 	}
 	if err != nil {
-		return errors.New("write a number, or copy the value from the line \"shrunk:\" of a failure")
+		return fmt.Errorf("%w: copy the line \"shrunk:\" of a failure", err)
 	}
 	return nil
 }

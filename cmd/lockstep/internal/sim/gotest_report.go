@@ -52,11 +52,7 @@ func (s *testSettings) reportTests(tests []*gotest.Test, wall time.Duration, int
 		if t.Status == gotest.Failed {
 			j.Profile = t.Profile
 		}
-		seed := strconv.FormatUint(t.Seed, 10)
-		if s.reduction != nil {
-			seed += ":" + s.reduction.String()
-		}
-		t.Replay = s.replayTestCommand(t, manyPackages, seed)
+		t.Replay = s.replayTestCommand(t, manyPackages, s.formatSeed(t))
 		if t.Cause != nil {
 			t.Cause.Replay = s.replayTestCommand(t, manyPackages, t.Cause.Seed)
 		}
@@ -93,7 +89,7 @@ func (s *testSettings) reportTests(tests []*gotest.Test, wall time.Duration, int
 			s.countTests(sampled))
 	}
 	if collected > 0 {
-		fmt.Fprintf(s.Out, "note: %s called runtime.GC, which does nothing in the simulation\n", s.countTests(collected))
+		fmt.Fprintf(s.Out, "note: %s called runtime.GC, which collects nothing in the simulation\n", s.countTests(collected))
 	}
 	return cmp.Or(written, err)
 }
@@ -136,14 +132,17 @@ func (s *testSettings) printTest(t *gotest.Test, withPackage bool) {
 		s.printFailedTest(t, name, withPackage)
 		return
 	case t.Status == gotest.FailedOtherwise:
-		fmt.Fprintf(s.Out, "failed otherwise: %s, in %s\n  replay: %s\n", name, human.Count(t.Runs[t.Status], "run"), t.Replay)
+		fmt.Fprintf(s.Out, "failed otherwise: %s, in %s\n  %s\n  replay: %s\n",
+			name, human.Count(t.Runs[t.Status], "run"), shortenFailure(t.Failure), t.Replay)
 	case t.Status == gotest.NotChecked:
 		fmt.Fprintf(s.Out, "not checked: %s %s\n", name, t.Reason)
 		if t.Failure != "" {
 			fmt.Fprintf(s.Out, "  It then failed, perhaps for that reason: %s\n", shortenFailure(t.Failure))
 		}
-		if passed := t.Runs[gotest.Passed]; passed > 0 || t.Ended || t.Failure != "" {
+		if passed := t.Runs[gotest.Passed]; passed > 0 || t.Ended {
 			fmt.Fprintf(s.Out, "  %s passed; replay: %s\n", human.Count(passed, "other seed"), t.Replay)
+		} else if t.Failure != "" {
+			fmt.Fprintf(s.Out, "  replay: %s\n", t.Replay)
 		}
 	case t.Differed > 0:
 		fmt.Fprintf(s.Out, "not repeatable: %s passed, but two runs of a seed differed\n", name)
@@ -159,7 +158,9 @@ func (s *testSettings) printFailedTest(t *gotest.Test, name string, withPackage 
 	fmt.Fprintf(s.Out, "\n%s failed with seed %d (%s):\n", name, t.Seed, t.Schedule)
 	s.printTestOutput(t.Output)
 	if t.Cause != nil {
-		printCause(s.Out, t, s.reduction != nil)
+		printCause(s.Out, t, s.reduction != nil && s.reduction.IsExact())
+	} else if *t.Repeats {
+		fmt.Fprintln(s.Out, "  cause: not found; the search for it was interrupted, or the test is too slow for it")
 	}
 	if t.Reason != "" {
 		fmt.Fprintf(s.Out, "  note: the run is not fully checked: it %s\n", t.Reason)
@@ -168,7 +169,7 @@ func (s *testSettings) printFailedTest(t *gotest.Test, name string, withPackage 
 	case !*t.Repeats:
 		fmt.Fprintln(s.Out, "  NOT REPEATABLE: a second run of this seed differed. Something outside the simulation\n"+
 			"  affects the test, such as a file that runs share (try --workers 1) or the process ID.")
-	case t.FailsCalm && !t.Leaked:
+	case t.FailsCalm && !t.Leaked && (t.Cause == nil || t.Cause.Count == 0):
 		fmt.Fprintln(s.Out, "  It fails on the calm machine of seed 0. If it passes alone in go test, it may need\n"+
 			"  something that the simulation lacks, such as a local server or today's date.")
 	case s.standardFirst && t.Profile == gotest.Overloaded:
@@ -176,12 +177,10 @@ func (s *testSettings) printFailedTest(t *gotest.Test, name string, withPackage 
 			"  If the values differ from those in your log, add them to --match.\n", human.Count(t.StandardRuns, "run"))
 	}
 	fmt.Fprintf(s.Out, "  replay: %s\n", t.Replay)
-	seed := strconv.FormatUint(t.Seed, 10)
-	if t.Cause != nil {
+	seed := s.formatSeed(t)
+	if t.Cause != nil && t.Cause.Hash != t.Hash {
 		seed = t.Cause.Seed
-		if s.reduction == nil {
-			fmt.Fprintf(s.Out, "  shrunk: %s\n", t.Cause.Replay)
-		}
+		fmt.Fprintf(s.Out, "  shrunk: %s\n", t.Cause.Replay)
 	}
 	fmt.Fprintf(s.Out, "  debug:  %s\n", s.replayTestCommand(t, withPackage, seed, "--debug"))
 }
@@ -203,6 +202,14 @@ func (s *testSettings) printTestOutput(output string) {
 	}
 }
 
+// formatSeed returns the value of --seed for a test's reported run.
+func (s *testSettings) formatSeed(t *gotest.Test) string {
+	if s.reduction != nil {
+		return fmt.Sprintf("%d:%s", t.Seed, s.reduction)
+	}
+	return strconv.FormatUint(t.Seed, 10)
+}
+
 // replayTestCommand returns the command line that runs a test with a value of --seed.
 func (s *testSettings) replayTestCommand(t *gotest.Test, namePackage bool, seed string, more ...string) string {
 	words := slices.Clone(s.packages)
@@ -214,7 +221,8 @@ func (s *testSettings) replayTestCommand(t *gotest.Test, namePackage bool, seed 
 	}
 	words = slices.Concat(words, []string{"--seed", seed}, more)
 	profile := cmp.Or(t.Profile, s.Profile)
-	needsMatch := t.Status == gotest.Failed && t.Reason != "" && s.match != "" // It may count only so.
+	// A failure after an unsupported action may count only because it has the text.
+	needsMatch := t.Status == gotest.Failed && t.Reason != "" && s.match != ""
 	if needsMatch {
 		words = append(words, "--match", s.match)
 	}

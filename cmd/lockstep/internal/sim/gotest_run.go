@@ -63,7 +63,7 @@ func (s *testSettings) buildTests(ctx context.Context, dir string, flags ...stri
 
 func (s *testSettings) searchTests(ctx context.Context, tests []*gotest.Test) error {
 	var runs, failed, seeds atomic.Int64
-	var shrinking, profile atomic.Value
+	var shrinking, profile, lastFailed atomic.Value
 	began := time.Now()
 	defer s.showProgress(func() string {
 		if status, ok := shrinking.Load().(string); ok {
@@ -71,10 +71,16 @@ func (s *testSettings) searchTests(ctx context.Context, tests []*gotest.Test) er
 		}
 		share := time.Since(began).Seconds() / s.For.Seconds()
 		if s.Seeds > 0 {
-			share = float64(seeds.Load()) / float64(s.Seeds)
+			share = float64(max(runs.Load(), seeds.Load()*int64(len(tests)))) / float64(s.Seeds) / float64(len(tests))
+			if s.standardFirst {
+				share /= 2
+			}
 		}
 		status := fmt.Sprintf("%s %s of %s, %d failed", progress.Bar(share, 1),
 			human.Count(int(runs.Load()), "run"), s.countTests(len(tests)), failed.Load())
+		if name, ok := lastFailed.Load().(string); ok {
+			status += " (" + name + ")"
+		}
 		if s.standardFirst && profile.Load() == gotest.Overloaded {
 			status += ", now on overloaded machines"
 		}
@@ -84,18 +90,20 @@ func (s *testSettings) searchTests(ctx context.Context, tests []*gotest.Test) er
 		From: s.From, Seeds: s.Seeds, For: s.For, Profile: s.Profile, Match: s.match, Repeat: s.repeat,
 		Workers: s.Workers, FailFast: s.FailFast || s.match != "", KeepOutput: s.Verbose,
 		StandardFirst: s.standardFirst, Reduction: s.reduction, Leaks: s.leaks,
-		Progress: func(r gotest.Run) {
+		Progress: func(t *gotest.Test, r gotest.Run) {
 			runs.Add(1)
 			profile.Store(r.Profile)
 			seeds.Store(int64(r.Seed - s.From))
 			if r.Status == gotest.Failed {
 				failed.Add(1)
+				lastFailed.Store(t.Name)
 			}
 		},
 	}
 	if !s.debug {
 		search.Shrinking = func(t *gotest.Test, delays int) {
-			shrinking.Store(fmt.Sprintf("finding why %s failed: %s left", t.Name, human.Count(delays, "delay")))
+			left := human.Count(delays, "delay")
+			shrinking.Store(fmt.Sprintf("finding the cause (Ctrl-C skips that): %s left in %s", left, t.Name))
 		}
 	}
 	return search.Run(ctx, tests)

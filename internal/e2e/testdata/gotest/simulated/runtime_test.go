@@ -73,3 +73,18 @@ func FuzzCorpus(f *testing.F) {
 }
 
 func TestBackgroundStatistics(t *testing.T) { <-sampleMemory() }
+
+func TestPolling(t *testing.T) {
+	var mu sync.Mutex
+	mu.Lock()
+	work := make(chan int, 1)
+	work <- 1
+	goroutines := runtime.NumGoroutine()
+	go func() { time.Sleep(time.Millisecond); <-work; time.Sleep(time.Millisecond); mu.Unlock() }()
+	for len(work) > 0 {
+	}
+	for !mu.TryLock() {
+	}
+	for runtime.NumGoroutine() > goroutines {
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"runtime"
 	"syscall"
 	"testing"
 )
@@ -50,4 +51,18 @@ func TestBlockingCall(t *testing.T) {
 func TestSocketFile(t *testing.T) {
 	l, _ := net.Listen("tcp", "127.0.0.1:0")
 	t.Fatal(l.(*net.TCPListener).File())
+}
+
+func TestRetriedCall(t *testing.T) {
+	conn, _ := net.ListenUDP("udp", &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1)})
+	for {
+		conn.ReadMsgUDP(make([]byte, 16), nil)
+	}
+}
+
+func TestFinalizer(t *testing.T) {
+	ran := make(chan bool)
+	runtime.AddCleanup(new([64]byte), func(ran chan bool) { close(ran) }, ran)
+	runtime.GC()
+	<-ran
 }

@@ -161,6 +161,18 @@ func simTestStep(gp *g) {
 	simPrintResume(gp)
 }
 
+// SimTakeTurns follows a call on a socket. A real one takes long enough for the goroutines on other
+// CPUs to catch up, so a test that relies on that passes on the calm machine.
+func SimTakeTurns() {
+	gp := getg()
+	simSwitchPoint()
+	if simulated() && sim.waiting > 0 {
+		gp.sim.atPoint = true
+		Gosched()
+		gp.sim.atPoint = false
+	}
+}
+
 // simInterrupt stalls the caller or lets it yield, and reports whether it has done so.
 func simInterrupt(gp *g, random *simRandom) bool {
 	o, switches := &sim.options, simDrawSwitches(random)

@@ -16,19 +16,25 @@ func SimLeaks() (found bool) {
 	}
 	simMarkLeaks()
 
-	// The collector misses a mutex that is reachable, such as a global one. Its waiters are leaked
-	// too if no goroutine can run any more, or if all that hold a mutex are stuck themselves.
+	// The collector misses a mutex that is reachable, such as a global one. Its waiters have leaked
+	// too if no goroutine can run any more, or if all holders of a mutex are stuck.
 	waitsForMutex := func(gp *g) bool {
 		return gp.sim.locks > 0 && readgstatus(gp) == _Gwaiting && gp.waitreason.isMutexWait()
 	}
-	mayUnlock := false
+	var hasStuckHolder, hasLiveHolder bool
 	forEachG(func(gp *g) {
-		if !isIdle && gp.sim.locks > 0 && !gp.sim.leaked && !waitsForMutex(gp) {
-			mayUnlock = true
+		switch {
+		case waitsForMutex(gp):
+			hasStuckHolder = hasStuckHolder || gp.sim.locks > 1
+		case gp.sim.locks > 0 && gp.sim.leaked:
+			hasStuckHolder = true
+		case gp.sim.locks > 0:
+			hasLiveHolder = true
 		}
 	})
+	mutexesAreStuck := isIdle || (hasStuckHolder && !hasLiveHolder)
 	forEachG(func(gp *g) {
-		if simMember(gp, -1) && (gp.sim.leaked || (waitsForMutex(gp) && !mayUnlock)) {
+		if simMember(gp, -1) && (gp.sim.leaked || (mutexesAreStuck && waitsForMutex(gp))) {
 			simPrintEvent(gp, "leak", gp.waitreason.String())
 			found = true
 		}

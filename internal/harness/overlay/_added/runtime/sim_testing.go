@@ -12,6 +12,8 @@ import (
 
 const (
 	simPrefix = "\nlockstep sim: "
+	// simAbortCode is abortCode of package gotest.
+	simAbortCode = 125
 	// simEpoch is the start of 2027. A test's clock begins within the next second, and not in 2000
 	// as synctest's does, when the certificates in a package's test data were not yet valid.
 	simEpoch = 1798761600e9
@@ -32,7 +34,7 @@ var simTest struct {
 
 	unsupported             string
 	sampledMemory, calledGC bool
-	needsCollector          bool // code outside the standard library has a finalizer or weak pointer
+	needsCollector          bool // the user's code or a library has a finalizer or weak pointer
 	missedCollector         bool // and has then called runtime.GC
 
 	steps, draws uint64 // of all goroutines
@@ -116,7 +118,8 @@ func SimRefuse(action string) {
 // SimAbort is SimUnsupported where the test can't continue.
 func SimAbort(action string) {
 	SimUnsupported(action)
-	exit(2)
+	simReport()
+	exit(simAbortCode)
 }
 
 // simTestCaller returns the innermost caller in a test file, or "".
@@ -160,7 +163,7 @@ func simCollect() {
 	simTest.calledGC = true
 	if simTest.needsCollector && !simTest.missedCollector {
 		simTest.missedCollector = true
-		simPrintEvent(getg(), "collect", "")
+		print(simPrefix, "runtime.GC runs no finalizer\n")
 	}
 	simSwitchPoint()
 	SimSleep(simCollectNanos)

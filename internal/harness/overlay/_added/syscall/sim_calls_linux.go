@@ -56,7 +56,7 @@ func simCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {
 	a.p = [6]unsafe.Pointer{nil, simPointer(a2), simPointer(a3), simPointer(a4), simPointer(a5), simPointer(a6)}
 	runtime.SimTestPoint()
 	n, err := simDispatch(trap, &a)
-	runtime.SimTestPoint()
+	runtime.SimTakeTurns()
 	if err != 0 {
 		n = -1
 	}
