@@ -3,10 +3,12 @@ package e2e
 import (
 	"debug/elf"
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -54,6 +56,15 @@ func (m userModule) results(t *testing.T, code int, line string) map[string]gote
 	return tests
 }
 
+// delayedAt returns the different places of a cause's delays.
+func delayedAt(cause *gotest.Cause) string {
+	var places []string
+	for _, d := range cause.Delays {
+		places = append(places, d.Place.String())
+	}
+	return fmt.Sprint(slices.Compact(places))
+}
+
 func TestSimTest(t *testing.T) {
 	needs(t, "strace", "gcc")
 	t.Parallel()
@@ -87,13 +98,16 @@ func TestSimTest(t *testing.T) {
 
 	t.Run("failures repeat, or are reported as not repeatable", func(t *testing.T) {
 		tests := m.results(t, 1, "lockstep sim test ./failing ./flaky --from 1 --seeds 200")
-		for _, name := range []string{"TestLockOrder", "TestLostUpdateInSynctest", "TestLeakInSynctest"} {
+		for name, places := range map[string]string{
+			"TestLockOrder": `^\[failing_test.go:1[67]]$`, "TestLostUpdateInSynctest": `^\[failing_test.go:25]$`,
+			"TestLeakInSynctest": `^\[]$`,
+		} {
 			require.Equal(t, gotest.Failed, tests[name].Status, name)
 			assert.True(t, *tests[name].Repeats, name)
 			assert.Equal(t, tests[name].Hash, m.results(t, 1, tests[name].Replay)[name].Hash, name)
 			cause := tests[name].Cause
 			require.NotNil(t, cause, name)
-			assert.LessOrEqual(t, cause.Count, 2, name)
+			assert.Regexp(t, places, delayedAt(cause), name)
 			assert.Equal(t, cause.Hash, m.results(t, 1, cause.Replay)[name].Hash, name)
 		}
 		assert.Equal(t, gotest.Failed, tests["TestSignalBeforeWork"].Status)
@@ -118,16 +132,18 @@ func TestSimTest(t *testing.T) {
 		assert.False(t, race.Cause.LongStall)
 	})
 
-	t.Run("a failure that needs no delay", func(t *testing.T) {
-		out, _ := m.sh(t, 1, "lockstep sim test ./causes --run Random --from 1 --seeds 200")
-		assert.Contains(t, out, "cause: no delay is needed")
+	t.Run("the calm machine", func(t *testing.T) {
+		tests := m.results(t, 1, "lockstep sim test ./causes --run 'Random|LongLoops' --from 0 --seeds 200")
+		assert.True(t, tests["TestRandomChoice"].Cause.Random || tests["TestRandomChoice"].FailsCalm)
+		assert.Zero(t, tests["TestRandomChoice"].Cause.Count)
+		assert.Regexp(t, `^\[causes_test.go:\d+]$`, delayedAt(tests["TestLostUpdateInLongLoops"].Cause), "a time slice")
 		m.sh(t, 0, "lockstep sim test ./causes --run OnCalmMachine --seed 0")
 	})
 
 	t.Run("together", func(t *testing.T) {
 		m.sh(t, 0, "lockstep sim test ./causes --run OfTwo --seed 1")
-		both := m.results(t, 1, "lockstep sim test ./causes --run OfTwo --seed 1 --together")["2 tests together"]
-		assert.Contains(t, both.Failure, "another test has run")
+		both := m.results(t, 1, "lockstep sim test ./causes --run OfTwo --seed 1 --together")["a run of 2 tests"]
+		assert.Regexp(t, "another test has run", both.Failures)
 		m.sh(t, 1, both.Cause.Replay)
 	})
 
@@ -135,12 +151,14 @@ func TestSimTest(t *testing.T) {
 		m.sh(t, 0, "lockstep sim test ./leaks --seed 1")
 		tests := m.results(t, 1, "lockstep sim test ./leaks --leaks --from 0 --seeds 5 --repeat 1")
 		for name, test := range tests {
-			assert.Equal(t, strings.HasPrefix(name, "TestLeak"), test.Leaked, "%s\n%s", name, test.Output)
-			assert.Equal(t, test.Leaked, test.Runs[gotest.Passed] == 0, name)
+			leaks := strings.HasPrefix(name, "TestLeak")
+			assert.Equal(t, leaks, test.Status == gotest.Failed, "%s\n%s", name, test.Output)
+			assert.Equal(t, leaks, test.Runs[gotest.Passed] == 0, name)
 			assert.Zero(t, test.Differed, name)
 		}
 		out, _ := m.sh(t, 1, tests["TestLeakSenders"].Replay)
-		assert.Regexp(t, `leak: 2 goroutines can never continue \(chan send\):\n.*Senders.func1\n.*leaks_test.go:18\n`, out)
+		assert.Regexp(t, `(?s)never continue \(chan send\).*leaks_test.go:18 .*2 goroutines have leaked`, out)
+		assert.Equal(t, 1, strings.Count(out, "leak: "), "equal stacks appear once")
 		assert.NotContains(t, out, "the simulation lacks")
 	})
 
@@ -148,14 +166,15 @@ func TestSimTest(t *testing.T) {
 		tests := m.results(t, 1, "lockstep sim test ./causes --run Hidden --from 1 --seeds 300")
 		for name, test := range tests {
 			require.Equal(t, gotest.Failed, test.Status, name)
-			assert.Regexp(t, "not counted|fails anyway", test.Failure, name)
+			assert.Regexp(t, "not counted|fails anyway", test.Failures[0], name)
 			assert.Equal(t, name == "TestHiddenByCollector", test.Reason == "", name)
 			assert.Equal(t, name == "TestHiddenByCollector", test.CalledGC, name)
 			m.sh(t, 1, test.Cause.Replay)
 		}
-		out, _ := m.sh(t, 2, "lockstep sim test ./unchecked --run Child --from 1 --seeds 300")
-		assert.Regexp(t, `(?s)\(\d runs .*It then failed.*function not implemented`, out)
-		m.sh(t, 1, m.results(t, 1, "lockstep sim test ./unchecked --run Child --match implemented")["TestChild"].Replay)
+		const sibling = "lockstep sim test ./causes --run NextToChild --from 1 --seeds 100"
+		out, _ := m.sh(t, 2, sibling)
+		assert.Regexp(t, `failed, perhaps .*not implemented\n +failed, perhaps .*not counted`, out)
+		m.sh(t, 1, m.results(t, 1, sibling+" --match 'not counted'")["TestNextToChild"].Replay)
 	})
 
 	t.Run("sockets behave as those of Linux, and none is real", func(t *testing.T) {

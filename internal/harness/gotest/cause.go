@@ -19,8 +19,7 @@ type Cause struct {
 	Step float64 `json:"step_seconds,omitempty"`
 	// Random means that no delay is needed, but the random numbers of the seed are.
 	Random bool `json:"random,omitempty"`
-	// Delays has only the most frequent places if there are many. If no delay is needed, it has the
-	// ends of time slices, which interrupt a busy goroutine even on the calm machine.
+	// Delays describes up to eight delays. It is empty if an incomplete search has left more.
 	Delays []Delay `json:"delays"`
 
 	Seed    string `json:"seed"`             // of the shrunk run, as --seed takes it
@@ -61,15 +60,15 @@ func (s *Search) findCause(ctx context.Context, t *Test) *Cause {
 	isComplete := !shrinks || shrinker.shrink()
 
 	kept := shrinker.kept
-	plan.describe = true
+	plan.describe = isComplete || shrinker.delays <= describedMax
 	r, fails := run(kept, t.binary.cpuMax)
 	if !fails {
 		return nil
 	}
 	c := &Cause{
 		Before: original.delays, Count: r.delays, Complete: isComplete,
-		Delays: describeDelays(r.events, r.failure), Seed: fmt.Sprintf("%d:%s", t.Seed, kept), Hash: r.Hash,
-		Failure: r.failure.message, Runs: shrinker.runs + 1, CPUSeconds: (shrinker.cpu + r.cpu).Seconds(),
+		Delays: describeDelays(r), Seed: fmt.Sprintf("%d:%s", t.Seed, kept), Hash: r.Hash,
+		Failure: r.failure.String(), Runs: shrinker.runs + 1, CPUSeconds: (shrinker.cpu + r.cpu).Seconds(),
 	}
 	c.LongStall = c.Count > 0 && (kept.stallMax > standardStallMax || kept.step > standardStepMax)
 	if kept.step > calmStep {
@@ -78,9 +77,6 @@ func (s *Search) findCause(ctx context.Context, t *Test) *Cause {
 	if c.Count == 0 && c.Step == 0 {
 		calm, err := t.calm()
 		c.Random = err == nil && !slices.ContainsFunc(calm.failures, r.failure.resembles)
-	}
-	if c.Random {
-		c.Delays = []Delay{}
 	}
 	return c
 }

@@ -8,20 +8,19 @@ import (
 	"strings"
 )
 
-// Up to describedMax delays are described in their order. Of more, only frequentMax places are.
-const describedMax, frequentMax = 8, 3
+// describedMax is how many delays a Cause describes.
+const describedMax = 8
 
 // A Delay is where one goroutine was held up, and what the others did meanwhile.
 type Delay struct {
 	Goroutine Goroutine `json:"goroutine"`
-	// Kind is start or wake if the goroutine was new or woken, yield or slice if it was
-	// interrupted, stall if it slept, and pause if all did.
+	// Kind is start or wake if the goroutine was new or woken, yield if it was interrupted, stall
+	// if it slept, and pause if all did.
 	Kind      string     `json:"kind"`
 	Place     Place      `json:"place"`
 	Callers   []Place    `json:"callers,omitempty"` // of Place, in the user's code
 	Seconds   float64    `json:"seconds"`           // until it continues, or the test fails
 	Meanwhile []Activity `json:"meanwhile"`
-	Times     int        `json:"times,omitempty"` // set if it is the first of several at its place
 }
 
 // An Activity is the steps of one goroutine during the delay of another.
@@ -37,45 +36,35 @@ type Goroutine struct {
 	Origin string `json:"origin"` // its function, or "go at FILE:LINE"
 }
 
-// describeDelays describes the delays of a run with the failure f.
-func describeDelays(events []event, f failure) []Delay {
-	var chosen []int // indexes of events
-	for i, e := range events {
-		if e.kind == "delay" && (e.detail != "slice" || e.place().Own) {
-			chosen = append(chosen, i)
+// describeDelays describes the delays of a failing run. Of too many, it takes one for each place.
+func describeDelays(r Run) []Delay {
+	goroutines, delays := findGoroutines(r.events), []Delay{}
+	for i, e := range r.events {
+		isDelay := e.kind != "step" && e.kind != "fail" && e.kind != "resume"
+		if !isDelay || len(delays) == describedMax {
+			continue
 		}
-	}
-	times := map[Place]int{}
-	if len(chosen) > describedMax {
-		chosen = slices.DeleteFunc(chosen, func(i int) bool {
-			times[events[i].place()]++
-			return times[events[i].place()] > 1
-		})
-		slices.SortStableFunc(chosen, func(i, j int) int { return times[events[j].place()] - times[events[i].place()] })
-		chosen = chosen[:min(len(chosen), frequentMax)]
-	}
-	goroutines, delays := findGoroutines(events), []Delay{}
-	for _, i := range chosen {
-		d := describeDelay(events[i], events[i+1:], f, goroutines)
-		if times[d.Place] > 1 {
-			d.Times = times[d.Place]
+		isRepeated := slices.ContainsFunc(delays, func(d Delay) bool { return d.Place == e.place() })
+		if r.delays <= describedMax || !isRepeated {
+			delays = append(delays, describeDelay(e, r.events[i+1:], r.failure, goroutines))
 		}
-		delays = append(delays, d)
 	}
 	return delays
 }
 
 // describeDelay follows the later events until the delay ends, or the test fails.
 func describeDelay(e event, later []event, f failure, goroutines map[int]Goroutine) Delay {
-	d := Delay{Goroutine: goroutines[e.goroutine], Kind: e.detail, Place: e.place(), Meanwhile: []Activity{}}
-	if own := e.ownPlaces(); len(own) > 1 {
-		d.Callers = own[1:]
+	d := Delay{Goroutine: goroutines[e.goroutine], Kind: e.kind, Place: e.place(), Meanwhile: []Activity{}}
+	for _, caller := range e.stack[slices.IndexFunc(e.stack, frame.isOwn)+1:] {
+		if caller.isOwn() && e.kind != "start" {
+			d.Callers = append(d.Callers, caller.ownPlace())
+		}
 	}
 	var during []event
 	for _, other := range later {
 		d.Seconds = (other.time - e.time).Seconds()
 		isFailure := other.kind == "fail" && other.offset == f.offset
-		isCreation := e.detail == "start" && other.place().String() == d.Place.String()
+		isCreation := e.kind == "start" && other.place().String() == d.Place.String()
 		if (other.kind == "step" && !isCreation) || isFailure {
 			during = append(during, other)
 		}
@@ -128,9 +117,9 @@ func findGoroutines(events []event) map[int]Goroutine {
 			origin = "main"
 		case e.creation.isOwn():
 			origin = fmt.Sprintf("go at %s:%d", e.creation.ownName, e.creation.line)
-		case e.detail == "start" && e.place().Own: // The stack is that of its creator.
+		case e.kind == "start" && e.place().Own: // The stack is that of its creator.
 			origin = "started at " + e.place().String()
-		case e.detail == "start":
+		case e.kind == "start":
 			origin, outermost = "", "started by "+e.creation.shortName()
 		}
 		isFinal[e.goroutine] = origin != ""

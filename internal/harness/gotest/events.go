@@ -10,22 +10,19 @@ import (
 	"time"
 )
 
-const (
-	simPrefix     = "\nlockstep sim: " // begins each line that the patched runtime prints
-	panicFunction = "runtime.gopanic"
-)
+// simPrefix begins each line that the patched runtime prints.
+const simPrefix = "\nlockstep sim: "
 
 var typeArguments = regexp.MustCompile(`\[.*\]`)
 
 // An event is a line of overlay's _added/runtime/sim_events.go.
 type event struct {
-	kind      string // fail, leak, delay, resume or step
-	detail    string // the name of the test, what a goroutine waits for, or the kind of delay
+	kind      string // step, fail, resume, or a Delay's Kind
 	goroutine int
 	time      time.Duration
 	creation  frame   // the go statement
 	stack     []frame // the innermost first, without those of package runtime
-	offset    int     // in the test's own output
+	offset    int     // in the output without events
 }
 
 type frame struct {
@@ -71,26 +68,14 @@ func (e event) place() Place {
 	return Place{File: path.Base(f.file), Line: f.line, Inside: f.shortName()}
 }
 
-// ownPlaces returns the lines of the user's code in the stack.
-func (e event) ownPlaces() (places []Place) {
-	for _, f := range e.stack {
-		if f.isOwn() {
-			places = append(places, f.ownPlace())
-		}
-	}
-	return places
-}
-
 // isPrimitive reports whether a function is too general to show what a goroutine is doing.
 func isPrimitive(function string) bool {
 	return hasAnyPrefix(function, "sync.", "sync/", "time.", "context.", "syscall.", "internal/", "os.", "net.")
 }
 
-// isRuntime reports whether a function belongs to the runtime or to its patches. A panic stays
-// visible, since it explains the failure of a test.
+// isRuntime reports whether a function belongs to the runtime or to its patches.
 func isRuntime(function string) bool {
-	return function != panicFunction &&
-		hasAnyPrefix(function, "runtime.", "internal/sync.", "sync.runtime_", "sync.sim", "sync/atomic.sim")
+	return hasAnyPrefix(function, "runtime.", "internal/sync.", "sync.runtime_", "sync.sim", "sync/atomic.sim")
 }
 
 func hasAnyPrefix(text string, prefixes ...string) bool {
@@ -129,11 +114,11 @@ func (b *Binary) cutEvents(output string) (string, []event) {
 			f.line, _ = strconv.Atoi(words[3]) // 0 if the run was ended in mid-line
 			f.ownName = b.ownName(f.file)
 			frames[words[1]] = f
-		case words[0] == "event" && len(words) >= 6:
-			e := event{kind: words[1], detail: words[2], creation: frames[words[5]], offset: rest.Len()}
-			e.goroutine, _ = strconv.Atoi(words[3])
-			e.time, _ = time.ParseDuration(words[4] + "ns")
-			for _, address := range words[6:] {
+		case words[0] == "event" && len(words) >= 5:
+			e := event{kind: words[1], creation: frames[words[4]], offset: rest.Len()}
+			e.goroutine, _ = strconv.Atoi(words[2])
+			e.time, _ = time.ParseDuration(words[3] + "ns")
+			for _, address := range words[5:] {
 				if f := frames[address]; !isRuntime(f.function) {
 					e.stack = append(e.stack, f)
 				}

@@ -1,6 +1,7 @@
 package gotest
 
 import (
+	"fmt"
 	"syscall"
 	"testing"
 	"time"
@@ -36,7 +37,7 @@ func FuzzAReplaySelectsTheSameTests(f *testing.F) {
 }
 
 func TestOnlyATestThatRanPasses(t *testing.T) {
-	const report = "\nlockstep sim: run 0x1f took 5ns, sampled memory: false, called GC: false\n" +
+	const report = "\nlockstep sim: run 0x1f took 5ns, sampled memory: false, called GC: false, refused: false\n" +
 		"\nlockstep sim: delays 0\n"
 	for _, c := range []struct {
 		output string
@@ -58,14 +59,14 @@ func TestOnlyATestThatRanPasses(t *testing.T) {
 }
 
 func TestOneUncheckedSeedEndsNoSearchButIsReported(t *testing.T) {
-	test := Test{Runs: map[Status]int{}}
+	test := Test{Runs: map[Status]int{}, CPUSeconds: 1}
 	for seed, status := range []Status{NotChecked, Passed, Passed, NotChecked, Passed, NotChecked} {
-		test.record(Run{Seed: uint64(seed), Status: status})
+		test.record(Run{Seed: uint64(seed), Status: status}, false)
 		assert.False(t, test.isSettled())
 		assert.Equal(t, NotChecked, test.Status)
 	}
-	test.record(Run{Seed: 7, Status: Failed})
-	test.record(Run{Seed: 6, Status: Failed})
+	test.record(Run{Seed: 7, Status: Failed}, false)
+	test.record(Run{Seed: 6, Status: Failed}, false)
 	assert.True(t, test.isSettled())
 	assert.EqualValues(t, 6, test.Seed, "the result does not depend on the number of workers")
 }
@@ -94,12 +95,25 @@ func TestOnlyFilesOfTheUsersModuleAreOwn(t *testing.T) {
 // A test can print anything, and a run that is ended stops in mid-line.
 func FuzzAnyOutputCanBeClassified(f *testing.F) {
 	const frame, event = simPrefix + "frame\t0x1\tm.f\t3\tm/a.go\n", simPrefix + "event\t"
-	f.Add(frame + event + "delay\twake\t2\t5\t0x1\t0x1\n" + event + "step\t\t3\t6\t0x1\n    a.go:3: x\n" +
-		event + "fail\tTestA\t3\t7\t0x1\t0x1\n" + event + "leak\tselect\t2\t9\t0x1")
+	f.Add(frame + event + "wake\t2\t5\t0x1\t0x1\n" + event + "step\t3\t6\t0x1\n    a.go:3: x\n" +
+		event + "fail\t3\t7\t0x1\t0x1\n" + failedLine + event + "start\t2\t9\t0x1")
 	f.Add("panic: x\n\tm/a.go:3 +0x1\n" + simPrefix + "not simulated: y\n")
 	f.Fuzz(func(t *testing.T, output string) {
 		r := (&Binary{modulePath: "m"}).classify(output, process.ExitStatus{Code: 1}, "")
 		require.NotEmpty(t, r.failures)
-		assert.LessOrEqual(t, len(describeDelays(r.events, r.failures[0])), describedMax)
+		assert.LessOrEqual(t, len(describeDelays(r)), describedMax)
 	})
+}
+
+func TestAFailureIsFoundInTheOutput(t *testing.T) {
+	const refusal = simPrefix + "not simulated: x\n"
+	for output, want := range map[string]string{
+		"    a.go:1: log\n    a.go:2: bad\n" + failedLine + failedLine + "    a.go:3: log\n": "[a.go:2: bad]",
+		"    a.go:2: \n        \tError Trace:\tm/a.go:2\n        \tError: no\n" + failedLine: "[a.go:2: Error: no]",
+		"    a.go:1: log\npanic: x\n\ttesting/testing.go:7 +0x1\n\tm/a.go:3 +0x1\n":          "[a.go:3: panic: x]",
+		"--- FAIL: Example (0.00s)\ngot:\nb\nwant:\na\n":                                     "[--- FAIL: Example (0.00s) got: b want: a]",
+		refusal + "first\nfatal log\n" + refusal:                                             "[fatal log]",
+	} {
+		assert.Equal(t, want, fmt.Sprint((&Binary{modulePath: "m"}).findFailures(output, true)))
+	}
 }

@@ -111,7 +111,7 @@ func Together(tests []*Test, pattern string) (packages []*Test) {
 			continue
 		}
 		last := packages[len(packages)-1]
-		last.Name, last.Pattern = fmt.Sprintf("%d tests together", counts[t.binary]), pattern
+		last.Name, last.Pattern = fmt.Sprintf("a run of %d tests", counts[t.binary]), pattern
 	}
 	return packages
 }

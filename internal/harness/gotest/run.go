@@ -46,9 +46,8 @@ type Run struct {
 	Hash     string `json:"trace_hash,omitempty"`
 	Repeats  *bool  `json:"repeats,omitempty"` // nil unless the seed ran twice
 	Output   string `json:"output,omitempty"`
-	// Failure is the message of the failure that counts, or else of the first.
-	Failure string `json:"failure,omitempty"`
-	Leaked  bool   `json:"leaked,omitempty"` // that failure is a goroutine that can never continue
+	// Failures has the different messages of the failures, and first the one that counts.
+	Failures []string `json:"failures,omitempty"`
 	// CalledGC means that the test called runtime.GC, which collects nothing.
 	CalledGC bool `json:"called_gc,omitempty"`
 	// SampledMemory means that a background goroutine got zeros for statistics of memory.
@@ -60,13 +59,14 @@ type Run struct {
 	keys           []keyRange // the narrowest ranges that contain those delays
 	events         []event    // only if plan.describe is set
 
-	failures      []failure
-	failure       failure // the one of Failure
-	unsupported   string  // what casts doubt on the failures from unsupportedAt on
-	unsupportedAt int     // an offset in Output
-	exceeded      bool    // a limit; Ended is the same, unless the run was not checked anyway
-	exitCode      int
-	anyPassed     bool // a test or subtest passed, whatever Status is
+	failures []failure
+	failure  failure // the first of Failures
+	exitCode int
+	exceeded bool // a limit; Ended is the same, unless the run was not checked anyway
+
+	unsupported   string // what casts doubt on the later failures
+	unsupportedAt int    // its offset in the output
+	refused       bool   // it made a call fail
 }
 
 // command returns the additional variables and the arguments of a run. selector is the flag that

@@ -39,7 +39,8 @@ type schedule struct {
 
 // drawSchedule returns the schedule of a seed. Seed 0 is calm: goroutines run in turn.
 func drawSchedule(seed uint64, profile string) schedule {
-	s := schedule{seed: seed, profile: profile, overtakeBits: 1, Reduction: Reduction{step: calmStep}}
+	s := schedule{seed: seed, profile: profile, overtakeBits: 1}
+	s.keys, s.step = []keyRange{{0, keyMax}}, calmStep
 	if seed == 0 {
 		return s
 	}
@@ -57,7 +58,7 @@ func drawSchedule(seed uint64, profile string) schedule {
 		stallPerStep = s.sleepMax / pick[time.Duration](r, 100, 500, 2000, 10_000, 50_000)
 	}
 	s.sleepOneIn = max(1, int(s.sleepMax/2/stallPerStep)/s.switchOneIn)
-	s.keys, s.stallMax = []keyRange{{0, keyMax}}, s.sleepMax
+	s.stallMax = s.sleepMax
 	return s
 }
 

@@ -16,8 +16,8 @@ type Test struct {
 	Name    string `json:"name"`
 	Pattern string `json:"-"` // selects the test with -run
 
-	// Run is the one with the most severe status. Among those it has a failure if any has, and then
-	// the lowest seed.
+	// Run is the one with the most severe status. Among those it has the lowest seed, but of
+	// unchecked runs it has the most failures.
 	Run
 	Replay       string         `json:"replay,omitempty"` // left to the caller
 	Runs         map[Status]int `json:"runs"`
@@ -31,31 +31,31 @@ type Test struct {
 
 	binary *Binary
 	calm   func() (Run, error) // the run of seed 0
-	useful int                 // the runs in which some test passed, or failed otherwise
+	useful int                 // the runs that would have shown a failure
 }
 
 var bySeverity = []Status{Skipped, Passed, NotChecked, FailedOtherwise, Failed}
 
-// isSettled reports whether further seeds are useless. A test that is not checked may still fail,
-// unless it never gets anywhere.
+// isSettled reports whether further seeds are useless. A test that is not checked may still fail
+// with some seed, so it gets a little time.
 func (t *Test) isSettled() bool {
-	const sampleMin = 3
+	const skipsMin, uncheckedCPUSeconds = 3, 2
 	useless := t.Runs[NotChecked] + t.Runs[Skipped] + t.Runs[Passed] + t.Runs[FailedOtherwise] - t.useful
-	isEvident := useless >= sampleMin || t.CPUSeconds > runCPUMax.Seconds()
+	isEvident := t.Runs[Skipped] >= skipsMin || t.exceeded || t.CPUSeconds > uncheckedCPUSeconds
 	return t.Status == Failed || (useless > t.useful && isEvident)
 }
 
-func (t *Test) record(r Run) {
-	worse := cmp.Or(
-		slices.Index(bySeverity, r.Status)-slices.Index(bySeverity, t.Status),
-		min(len(r.Failure), 1)-min(len(t.Failure), 1),
-		cmp.Compare(t.Seed, r.Seed),
-	)
-	if len(t.Runs) == 0 || worse > 0 {
+// record adds a run. hasMatch means that the search is for a failure that the user knows.
+func (t *Test) record(r Run, hasMatch bool) {
+	worse := slices.Index(bySeverity, r.Status) - slices.Index(bySeverity, t.Status)
+	if worse == 0 && r.Status == NotChecked {
+		worse = len(r.Failures) - len(t.Failures)
+	}
+	if len(t.Runs) == 0 || worse > 0 || (worse == 0 && r.Seed < t.Seed) {
 		t.Run = r
 	}
 	t.Runs[r.Status]++
-	if r.Status == Passed || r.Status == FailedOtherwise || (r.Status == NotChecked && r.anyPassed && !r.exceeded) {
+	if r.Status == Passed || r.Status == FailedOtherwise || (hasMatch && r.unsupported != "" && r.exitCode == 0) {
 		t.useful++
 	}
 	if r.Profile == Standard {
@@ -170,7 +170,7 @@ func (s *Search) runSeeds(ctx context.Context, tests []*Test, profile string, se
 			mu.Lock()
 			stopped = stopped || err != nil || (s.FailFast && r.Status == Failed)
 			if err == nil {
-				t.record(r)
+				t.record(r, s.Match != "")
 				s.Progress(t, r)
 			}
 			mu.Unlock()
@@ -205,7 +205,7 @@ func (s *Search) runSeed(ctx context.Context, t *Test, plan schedule) (Run, erro
 	}
 	again, err := run(secondGOGC, lock)
 	// A limit ends a run at a varying step.
-	isSame := again.Hash == r.Hash || (r.exceeded && again.Failure == r.Failure)
+	isSame := again.Hash == r.Hash || (r.exceeded && again.failure == r.failure)
 	repeats, cpu := again.Status == r.Status && isSame, r.cpu+again.cpu
 	if r.Status == Passed && again.Status == Failed {
 		r = again

@@ -127,7 +127,7 @@ func (s *shrinker) halve() (found bool) {
 // keepOne tries each range alone, and reports whether one was enough. Delays may be needed only to
 // cancel each other.
 func (s *shrinker) keepOne() bool {
-	return len(s.kept.keys) > 2 && slices.ContainsFunc(slices.Clone(s.kept.keys), func(k keyRange) bool {
+	return len(s.kept.keys) > 1 && slices.ContainsFunc(slices.Clone(s.kept.keys), func(k keyRange) bool {
 		return s.try(func(r *Reduction) { r.keys, r.long = []keyRange{k}, true })
 	})
 }
@@ -138,7 +138,7 @@ func (s *shrinker) removeOne() (removed bool) {
 		if !slices.Contains(s.kept.keys, k) {
 			continue
 		}
-		mayLengthen := !s.kept.long && len(s.kept.keys) > 1
+		mayLengthen := !s.kept.long && len(s.kept.keys) > 2
 		if s.tryWithout(k, false) || (mayLengthen && s.tryWithout(k, true)) {
 			removed = true
 		}

@@ -16,8 +16,8 @@ var testPatches = []patch{
 	{reason: "the list of tests is set apart from what TestMain prints", edits: []edit{
 		inTest("testing/testing.go", "listTests(", `fmt.Print("\nlockstep sim: tests\n")`),
 	}},
-	{reason: "the place of each failure is reported", edits: []edit{
-		inTest("testing/testing.go", "(c *common) Fail(", "runtime.SimFailed(c.name)"),
+	{reason: "each failure of a test or its subtests is marked in the output", edits: []edit{
+		inTest("testing/testing.go", "(c *common) Fail(", "if c.level == 1 { runtime.SimFailed() }"),
 	}},
 	{reason: "a leaked goroutine can fail the tests", edits: []edit{
 		before("testing/testing.go", "if !anyFailed && race.Errors() > 0 {",

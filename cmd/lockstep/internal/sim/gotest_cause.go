@@ -29,11 +29,7 @@ func printCause(out io.Writer, t *gotest.Test, isShrunk bool) {
 		return fmt.Sprintf("goroutine %s (%s)", strings.Repeat(string(rune('A'+i%26)), 1+i/26), g.Origin)
 	}
 	for _, d := range c.Delays {
-		times := ""
-		if d.Times > 0 {
-			times = fmt.Sprintf("; the first of %s there", human.Count(d.Times, "delay"))
-		}
-		fmt.Fprintf(out, "    %s%s\n", formatDelay(d, name(d.Goroutine)), times)
+		fmt.Fprintf(out, "    %s\n", formatDelay(d, name(d.Goroutine)))
 		if len(d.Callers) > 0 {
 			fmt.Fprintf(out, "      called from %s\n", formatPlaces(d.Callers))
 		}
@@ -45,7 +41,10 @@ func printCause(out io.Writer, t *gotest.Test, isShrunk bool) {
 			fmt.Fprintf(out, "      and %s, which --json shows\n", human.Count(hidden, "other goroutine"))
 		}
 	}
-	if c.Failure != t.Failure {
+	if len(c.Delays) > 0 && c.Count > len(c.Delays) {
+		fmt.Fprintf(out, "    and %s\n", human.Count(c.Count-len(c.Delays), "other delay"))
+	}
+	if !slices.Contains(t.Failures, c.Failure) {
 		fmt.Fprintf(out, "    The failure is then: %s\n", shortenFailure(c.Failure))
 	}
 }
@@ -56,8 +55,6 @@ func summarizeCause(t *gotest.Test, isShrunk bool) string {
 	switch {
 	case c.Count == 0 && c.Step > 0:
 		return fmt.Sprintf("no delay is needed, only a slow machine, with steps of %s", formatSeconds(c.Step))
-	case c.Count == 0 && len(c.Delays) > 0:
-		return "no delay is needed. Busy goroutines take turns even on a calm machine"
 	case c.Random:
 		return "no delay is needed. It depends on a random choice, as in a select or the order of a map"
 	case c.Count == 0:

@@ -37,8 +37,8 @@ slow the machine is, and all random numbers, so a failure can be replayed exactl
 Each test gets one seed after another until it fails. Seed 0 is a calm machine. A test that uses what is not simulated, such as a child
 process or statistics of memory, is reported as not checked. What follows -- goes to ` + "`go test`" + `.
 
-A failure is run twice, and reported as not repeatable if the runs differ. It is then shrunk to its cause: the fewest delays with which it
-still fails in the same way. That takes up to about 10 CPU seconds for each failure.
+A failure is run twice, and reported as not repeatable if the runs differ. It is then shrunk to its cause: delays are left out as long as it
+fails in the same way. That takes up to about 10 CPU seconds for each failure.
 
 Tests that use testing/synctest also run. The patched files of Go's runtime are kept in ~/.cache/lockstep; your module and your Go are not
 changed.

@@ -91,6 +91,9 @@ func (s *testSettings) reportTests(tests []*gotest.Test, wall time.Duration, int
 	if collected > 0 {
 		fmt.Fprintf(s.Out, "note: %s called runtime.GC, which collects nothing in the simulation\n", s.countTests(collected))
 	}
+	if s.reduction != nil && j.Counts[gotest.Passed] > 0 {
+		fmt.Fprintln(s.Out, "note: a shrunk run fails only with its complete command, and until the code changes")
+	}
 	return cmp.Or(written, err)
 }
 
@@ -132,16 +135,15 @@ func (s *testSettings) printTest(t *gotest.Test, withPackage bool) {
 		s.printFailedTest(t, name, withPackage)
 		return
 	case t.Status == gotest.FailedOtherwise:
-		fmt.Fprintf(s.Out, "failed otherwise: %s, in %s\n  %s\n  replay: %s\n",
-			name, human.Count(t.Runs[t.Status], "run"), shortenFailure(t.Failure), t.Replay)
+		fmt.Fprintf(s.Out, "failed otherwise: %s, in %s\n", name, human.Count(t.Runs[t.Status], "run"))
+		s.printFailures(t, "  ")
+		fmt.Fprintf(s.Out, "  replay: %s\n", t.Replay)
 	case t.Status == gotest.NotChecked:
 		fmt.Fprintf(s.Out, "not checked: %s %s\n", name, t.Reason)
-		if t.Failure != "" {
-			fmt.Fprintf(s.Out, "  It then failed, perhaps for that reason: %s\n", shortenFailure(t.Failure))
-		}
+		s.printFailures(t, "  failed, perhaps for that reason: ")
 		if passed := t.Runs[gotest.Passed]; passed > 0 || t.Ended {
 			fmt.Fprintf(s.Out, "  %s passed; replay: %s\n", human.Count(passed, "other seed"), t.Replay)
-		} else if t.Failure != "" {
+		} else if len(t.Failures) > 0 {
 			fmt.Fprintf(s.Out, "  replay: %s\n", t.Replay)
 		}
 	case t.Differed > 0:
@@ -151,6 +153,17 @@ func (s *testSettings) printTest(t *gotest.Test, withPackage bool) {
 	}
 	if s.Verbose {
 		s.printTestOutput(t.Output)
+	}
+}
+
+// printFailures lists the failures of a run whose output is not shown.
+func (s *testSettings) printFailures(t *gotest.Test, prefix string) {
+	const shownMax = 10
+	for _, message := range t.Failures[:min(len(t.Failures), shownMax)] {
+		fmt.Fprintln(s.Out, prefix+shortenFailure(message))
+	}
+	if len(t.Failures) > shownMax {
+		fmt.Fprintln(s.Out, "  [...] -v shows all failures")
 	}
 }
 
@@ -169,7 +182,7 @@ func (s *testSettings) printFailedTest(t *gotest.Test, name string, withPackage 
 	case !*t.Repeats:
 		fmt.Fprintln(s.Out, "  NOT REPEATABLE: a second run of this seed differed. Something outside the simulation\n"+
 			"  affects the test, such as a file that runs share (try --workers 1) or the process ID.")
-	case t.FailsCalm && !t.Leaked && (t.Cause == nil || t.Cause.Count == 0):
+	case t.FailsCalm && !s.leaks && (t.Cause == nil || t.Cause.Count == 0):
 		fmt.Fprintln(s.Out, "  It fails on the calm machine of seed 0. If it passes alone in go test, it may need\n"+
 			"  something that the simulation lacks, such as a local server or today's date.")
 	case s.standardFirst && t.Profile == gotest.Overloaded:

@@ -76,9 +76,30 @@ func TestHiddenByLaterChild(t *testing.T) {
 	exec.Command("true").Run()
 }
 
-func TestHiddenByOtherSubtest(t *testing.T) {
+func TestHiddenByCertainChild(t *testing.T) {
+	race(t)
+	t.Error(exec.Command("true").Run())
+}
+
+func TestNextToChild(t *testing.T) {
 	t.Run("child", func(t *testing.T) { t.Error(exec.Command("true").Run()) })
 	t.Run("race", race)
+}
+
+func TestLostUpdateInLongLoops(t *testing.T) {
+	var n atomic.Int32
+	var both sync.WaitGroup
+	for range 2 {
+		both.Go(func() {
+			for range 2000 {
+				n.Store(n.Load() + 1)
+			}
+		})
+	}
+	both.Wait()
+	if n.Load() != 4000 {
+		t.Fatal("lost an update")
+	}
 }
 
 func TestOffersOnCalmMachine(t *testing.T) {

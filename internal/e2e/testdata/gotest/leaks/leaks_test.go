@@ -71,6 +71,12 @@ func TestGlobalWorker(*testing.T) {
 	}()
 }
 
+func TestGlobalWorkerWithMutex(*testing.T) {
+	for range 2 {
+		go func() { a.Lock(); <-jobs; a.Unlock() }()
+	}
+}
+
 func TestSignalHandler(*testing.T) {
 	c := make(chan os.Signal, 1)
 	signal.Notify(c, os.Interrupt)

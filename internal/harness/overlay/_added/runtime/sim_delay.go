@@ -11,9 +11,10 @@ import (
 )
 
 const (
-	// simSliceSteps is how many steps a goroutine that does not block takes before the next one's
-	// turn. A test that polls needs short slices to finish before its timeout.
-	simSliceSteps = 2000
+	// A goroutine that does not block yields after simSliceSteps, since a test that polls needs
+	// short time slices. That can cause a race, so it is a delay too. If it is left out,
+	// simStepsInRowMax still lets others run.
+	simSliceSteps, simStepsInRowMax = 2000, 50_000
 	// simLongSwitches is how many others go before a goroutine that yields with GOSIM_LONG.
 	simLongSwitches = 1 << 12
 	// simRangesMax is rangesMax of package gotest.
@@ -151,10 +152,12 @@ func simTestStep(gp *g) {
 	gp.sim.atPoint = true
 	random := simDrawFor(gp, simYield)
 	isDelayed := random.next() < sim.threshold && simInterrupt(gp, &random)
-	if !isDelayed && gp.sim.busy%simSliceSteps == 0 && sim.waiting > 0 {
-		if simDelays.ranges == 0 { // Slices explain a failure only if no delay does.
-			simPrintDelay(gp, "slice")
-		}
+	switch {
+	case isDelayed || gp.sim.busy%simSliceSteps != 0 || sim.waiting == 0:
+	case simCountDelay(gp, simYield):
+		simPrintDelay(gp, "yield")
+		Gosched()
+	case gp.sim.busy%simStepsInRowMax == 0:
 		Gosched()
 	}
 	gp.sim.atPoint = false

@@ -1,33 +1,41 @@
 package runtime
 
-// A test prints an event when it fails or leaks a goroutine. With GOSIM_DESCRIBE it also prints its
-// delays, and the steps of other goroutines during them. Printing takes no step, so it does not
-// change the run. Package gotest reads the events.
+// With GOSIM_DESCRIBE, a test prints its delays, the steps of other goroutines during them, and its
+// failures. Printing takes no step, so it does not change the run. Package gotest reads the events.
 
 const (
 	simFramesMax = 64
-	// simEventsMax limits the printed steps, the delays, and the other events, each by themselves.
+	// simEventsMax limits the printed steps, and separately all other events.
 	simEventsMax = 10_000
 	// simUnwindsMax limits the steps whose stacks are read. Most of them repeat an earlier one.
 	simUnwindsMax = 200_000
 )
 
 var simEvents struct {
-	describe              bool
-	held                  int // goroutines whose delay has been printed and has not ended
-	steps, delays, others int // events that have been printed
-	unwinds               int
-	printed               [1 << 14]uint64 // a cache of the frames and steps that have been printed
+	describe      bool
+	held          int // goroutines whose delay has been printed and has not ended
+	steps, others int // events that have been printed
+	unwinds       int
+	printed       [1 << 14]uint64 // a cache of what has been printed
 }
 
-// SimFailed is called when a test or subtest fails.
-func SimFailed(name string) { simPrintEvent(getg(), "fail", name) }
+// SimFailed is called when a test fails, after its message. A panic prints its own, later.
+func SimFailed() {
+	gp := getg()
+	if gp._panic != nil {
+		return
+	}
+	if simEvents.describe {
+		simPrintEvent(gp, "fail")
+	}
+	print(simPrefix, "failed\n")
+}
 
 func simPrintDelay(gp *g, kind string) {
 	if simEvents.describe {
 		gp.sim.held = true
 		simEvents.held++
-		simPrintEvent(gp, "delay", kind)
+		simPrintEvent(gp, kind)
 	}
 }
 
@@ -35,42 +43,37 @@ func simPrintResume(gp *g) {
 	if gp.sim.held {
 		gp.sim.held = false
 		simEvents.held--
-		simPrintEvent(gp, "resume", "")
+		simPrintEvent(gp, "resume")
 	}
 }
 
 func simPrintStep(gp *g) {
 	if simEvents.held > 0 && simEvents.unwinds < simUnwindsMax {
 		simEvents.unwinds++
-		simPrintEvent(gp, "step", "")
+		simPrintEvent(gp, "step")
 	}
 }
 
 // simPrintEvent prints an event with the address of gp's go statement and those of its stack. A
-// step that a goroutine repeats is printed once, until a delay begins or ends.
-func simPrintEvent(gp *g, kind, detail string) {
+// step that a goroutine repeats is printed only once between two other events.
+func simPrintEvent(gp *g, kind string) {
 	var buffer [1 + simFramesMax]uintptr
+	owner := gp
+	// A new goroutine gets the stack of its creator, since the go statement may be in a library.
+	if creator := getg().m.curg; kind == "start" && creator != nil {
+		owner = creator
+	}
 	buffer[0] = gp.gopc
 	var stack []uintptr
-	switch creator := getg().m.curg; {
-	case gp == getg():
+	if owner == getg() {
 		stack = buffer[:1+callers(1, buffer[1:])]
-	case detail == "start" && creator != nil: // The go statement may be in a library.
-		stack = buffer[:1+gcallers(creator, 0, buffer[1:])]
-	default:
-		stack = buffer[:1+gcallers(gp, 0, buffer[1:])]
+	} else {
+		stack = buffer[:1+gcallers(owner, 0, buffer[1:])]
 	}
 	count := &simEvents.others
-	switch kind {
-	case "delay", "resume":
-		count = &simEvents.delays
-	case "step":
+	if kind == "step" {
 		count = &simEvents.steps
-		hash := simHash(gp.sim.id, uint64(simEvents.delays))
-		for _, pc := range stack {
-			hash = simHash(hash, uint64(pc))
-		}
-		if !simIsNew(hash) {
+		if !simIsNew(simHash(gp.sim.id, uint64(simEvents.others)), stack...) {
 			return
 		}
 	}
@@ -79,20 +82,23 @@ func simPrintEvent(gp *g, kind, detail string) {
 	}
 	*count++
 	for _, pc := range stack {
-		if simIsNew(simHash(0, uint64(pc))) {
+		if simIsNew(0, pc) {
 			function, file, line := simFrame(pc)
 			print(simPrefix, "frame\t", hex(pc), "\t", function, "\t", line, "\t", file, "\n")
 		}
 	}
-	print(simPrefix, "event\t", kind, "\t", detail, "\t", gp.sim.number, "\t", sim.bubble.now)
+	print(simPrefix, "event\t", kind, "\t", gp.sim.number, "\t", sim.bubble.now)
 	for _, pc := range stack {
 		print("\t", hex(pc))
 	}
 	print("\n")
 }
 
-// simIsNew reports whether a hash is missing from the cache, and adds it.
-func simIsNew(hash uint64) bool {
+// simIsNew reports whether some addresses are missing from the cache, and adds them.
+func simIsNew(hash uint64, addresses ...uintptr) bool {
+	for _, pc := range addresses {
+		hash = simHash(hash, uint64(pc))
+	}
 	entry := &simEvents.printed[hash%uint64(len(simEvents.printed))]
 	isNew := *entry != hash
 	*entry = hash

@@ -6,7 +6,7 @@ const simLingerNanos, simLingerSteps = 60e9, 50_000
 // SimLeaks is called after the tests have passed. With GOSIM_LEAKS it lets the remaining goroutines
 // continue, as a later test would. It then prints those that can never continue, and reports
 // whether there are any.
-func SimLeaks() (found bool) {
+func SimLeaks() bool {
 	if !simTest.checksLeaks || SimGoroutines(-1) == 1 {
 		return false
 	}
@@ -17,7 +17,8 @@ func SimLeaks() (found bool) {
 	simMarkLeaks()
 
 	// The collector misses a mutex that is reachable, such as a global one. Its waiters have leaked
-	// too if no goroutine can run any more, or if all holders of a mutex are stuck.
+	// too if no goroutine that holds a mutex can continue. A timer may unlock a mutex whose holder
+	// has exited, so that case needs an idle process.
 	waitsForMutex := func(gp *g) bool {
 		return gp.sim.locks > 0 && readgstatus(gp) == _Gwaiting && gp.waitreason.isMutexWait()
 	}
@@ -32,14 +33,26 @@ func SimLeaks() (found bool) {
 			hasLiveHolder = true
 		}
 	})
-	mutexesAreStuck := isIdle || (hasStuckHolder && !hasLiveHolder)
+	mutexesAreStuck := !hasLiveHolder && (hasStuckHolder || isIdle)
+	leaks := 0
 	forEachG(func(gp *g) {
 		if simMember(gp, -1) && (gp.sim.leaked || (mutexesAreStuck && waitsForMutex(gp))) {
-			simPrintEvent(gp, "leak", gp.waitreason.String())
-			found = true
+			leaks++
+			simPrintLeak(gp)
 		}
 	})
-	return found
+	if leaks > 1 {
+		print("\n", leaks, " goroutines have leaked; equal stacks appear once\n")
+	}
+	return leaks > 0
+}
+
+func simPrintLeak(gp *g) {
+	var stack [simFramesMax]uintptr
+	if simIsNew(uint64(gp.gopc), stack[:gcallers(gp, 0, stack[:])]...) {
+		print("\nleak: a goroutine can never continue (", gp.waitreason.String(), ")\n")
+		systemstack(func() { traceback(^uintptr(0), ^uintptr(0), 0, gp) })
+	}
 }
 
 // simLinger waits until no other goroutine can run, and reports whether that happened in time.

@@ -35,7 +35,6 @@ var simTest struct {
 	unsupported             string
 	sampledMemory, calledGC bool
 	needsCollector          bool // the user's code or a library has a finalizer or weak pointer
-	missedCollector         bool // and has then called runtime.GC
 
 	steps, draws uint64 // of all goroutines
 	lastStep     uint64 // the step at which the run is ended, or 0
@@ -88,7 +87,7 @@ func simReport() {
 		elapsed := sim.bubble.now - simTest.start
 		hash := sim.result.Schedule ^ simHash(uint64(elapsed), simTest.draws)
 		print(simPrefix, "run ", hex(hash), " took ", elapsed, "ns, sampled memory: ", simTest.sampledMemory,
-			", called GC: ", simTest.calledGC, "\n")
+			", called GC: ", simTest.calledGC, ", refused: ", simTest.lastStep != 0, "\n")
 		simReportDelays()
 	}
 }
@@ -161,8 +160,8 @@ func simCollect() {
 		return
 	}
 	simTest.calledGC = true
-	if simTest.needsCollector && !simTest.missedCollector {
-		simTest.missedCollector = true
+	if file, _ := simTestCaller(); file != "" && simTest.needsCollector {
+		simTest.needsCollector = false
 		print(simPrefix, "runtime.GC runs no finalizer\n")
 	}
 	simSwitchPoint()
