@@ -39,6 +39,13 @@ func TestLeakGlobalMutexesNextToTicker(t *testing.T) {
 	go both(&b, &a)
 }
 
+var updates = make(chan int)
+
+func TestLeakSenderWithMutex(*testing.T) {
+	go func() { a.Lock(); updates <- 1 }()
+	go func() { time.Sleep(time.Second); a.Lock(); <-updates }()
+}
+
 func TestTicker(*testing.T) {
 	go func() {
 		for range time.Tick(100 * time.Millisecond) {

@@ -15,28 +15,10 @@ func SimLeaks() bool {
 		return false
 	}
 	simMarkLeaks()
-
-	// The collector misses a mutex that is reachable, such as a global one. Its waiters have leaked
-	// too if no goroutine that holds a mutex can continue. A timer may unlock a mutex whose holder
-	// has exited, so that case needs an idle process.
-	waitsForMutex := func(gp *g) bool {
-		return gp.sim.locks > 0 && readgstatus(gp) == _Gwaiting && gp.waitreason.isMutexWait()
-	}
-	var hasStuckHolder, hasLiveHolder bool
-	forEachG(func(gp *g) {
-		switch {
-		case waitsForMutex(gp):
-			hasStuckHolder = hasStuckHolder || gp.sim.locks > 1
-		case gp.sim.locks > 0 && gp.sim.leaked:
-			hasStuckHolder = true
-		case gp.sim.locks > 0:
-			hasLiveHolder = true
-		}
-	})
-	mutexesAreStuck := !hasLiveHolder && (hasStuckHolder || isIdle)
+	simMarkMutexLeaks(isIdle)
 	leaks := 0
 	forEachG(func(gp *g) {
-		if simMember(gp, -1) && (gp.sim.leaked || (mutexesAreStuck && waitsForMutex(gp))) {
+		if simMember(gp, -1) && gp.sim.leaked {
 			leaks++
 			simPrintLeak(gp)
 		}
@@ -112,4 +94,28 @@ func simMarkLeaks() {
 			}
 		})
 	})
+}
+
+// simMarkMutexLeaks finds the deadlocks that the collector misses because a mutex is reachable, as
+// a global one is. Its waiters have leaked if no goroutine that holds a mutex can continue.
+func simMarkMutexLeaks(isIdle bool) {
+	waitsForMutex := func(gp *g) bool { return readgstatus(gp) == _Gwaiting && gp.waitreason.isMutexWait() }
+	var hasWaiter, hasStuckHolder, hasLiveHolder bool
+	forEachG(func(gp *g) {
+		switch {
+		case gp.sim.locks == 0:
+		case waitsForMutex(gp):
+			hasWaiter = true
+			hasStuckHolder = hasStuckHolder || gp.sim.locks > 1
+		// An idle worker receives. A sender in an idle process has lost its receiver.
+		case gp.sim.leaked || (isIdle && gp.waitreason == waitReasonChanSend):
+			hasStuckHolder = true
+		default:
+			hasLiveHolder = true
+		}
+	})
+	// A timer may unlock a mutex whose holder has exited, unless the process is idle.
+	if hasWaiter && !hasLiveHolder && (hasStuckHolder || isIdle) {
+		forEachG(func(gp *g) { gp.sim.leaked = gp.sim.leaked || gp.sim.locks > 0 })
+	}
 }
