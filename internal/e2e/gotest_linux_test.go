@@ -140,6 +140,14 @@ func TestSimTest(t *testing.T) {
 		m.sh(t, 0, "lockstep sim test ./causes --run OnCalmMachine --seed 0")
 	})
 
+	t.Run("each way to fail", func(t *testing.T) {
+		test := m.results(t, 1, "lockstep sim test ./causes --run EachWay --seed 1")["TestEachWayToFail"]
+		const place = `causes_test.go:\d+: `
+		assert.Regexp(t, "^"+place+"fails without a message;"+place+"recovered;"+place+"in a cleanup$",
+			strings.Join(test.Failures, ";"))
+		assert.NotContains(t, test.Output, "lockstep sim")
+	})
+
 	t.Run("together", func(t *testing.T) {
 		m.sh(t, 0, "lockstep sim test ./causes --run OfTwo --seed 1")
 		both := m.results(t, 1, "lockstep sim test ./causes --run OfTwo --seed 1 --together")["a run of 2 tests"]
@@ -175,6 +183,7 @@ func TestSimTest(t *testing.T) {
 		out, _ := m.sh(t, 2, sibling)
 		assert.Regexp(t, `failed, perhaps .*not implemented\n +failed, perhaps .*not counted`, out)
 		m.sh(t, 1, m.results(t, 1, sibling+" --match 'not counted'")["TestNextToChild"].Replay)
+		m.sh(t, 2, "lockstep sim test ./unchecked --run Child --seed 1 --match unchecked_test.go:18")
 	})
 
 	t.Run("sockets behave as those of Linux, and none is real", func(t *testing.T) {

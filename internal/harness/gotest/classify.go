@@ -30,15 +30,17 @@ func (b *Binary) classify(text string, exit process.ExitStatus, exceeded string)
 	r := Run{Status: NotChecked, exceeded: exceeded != "", exitCode: exit.Code}
 	r.readReport(text)
 	output, events := b.cutEvents(reportLines.ReplaceAllString(text, ""))
-	r.Output, r.events = strings.ReplaceAll(output, failedLine, ""), events
+	r.Output, r.events = failureReport.ReplaceAllString(output, ""), events
 	// The lines of subtests are indented.
 	hasResult := func(word string) bool {
 		return strings.Count(output, "--- "+word+": ") > strings.Count(output, "    --- "+word+": ")
 	}
 	isAborted := exit.Code == abortCode && unsupportedLine.MatchString(output)
-	// A test that passes may still fail tests of its own, to check a library of assertions.
-	if exit.Code != 0 || !hasResult("PASS") {
-		r.failures = b.findFailures(output, exit.Code > 0 && !r.exceeded && !isAborted)
+	// TestMain may ignore a failure. But a test that passes may also fail tests of its own, to
+	// check a library of assertions.
+	isIgnored := strings.Contains(output, "\nFAIL\n") && !strings.Contains(output, "\nPASS\n")
+	if exit.Code != 0 || isIgnored || !hasResult("PASS") {
+		r.failures = b.findFailures(output, (exit.Code > 0 || isIgnored) && !r.exceeded && !isAborted)
 	}
 	mayPass := r.findUnsupported(output)
 
@@ -54,13 +56,13 @@ func (b *Binary) classify(text string, exit process.ExitStatus, exceeded string)
 		r.Reason = fmt.Sprintf("%s, and was ended at %v of virtual time", exceeded, r.simulated.Round(time.Millisecond))
 	case exit.Signal == syscall.SIGKILL:
 		r.Reason = "was killed, perhaps for lack of memory"
-	case exit.Code != 0:
+	case exit.Code != 0 || isIgnored:
 		r.Status = Failed
 	case r.Hash == "":
 		r.Reason = "redirects stderr, or exits without package os"
 	case hasResult("PASS") && !strings.Contains(output, "testing: warning: no tests to run"):
 		r.Status = Passed
-	case hasResult("FAIL"): // TestMain has ignored it
+	case hasResult("FAIL"):
 		r.Status = Failed
 	default:
 		r.Status = Skipped
@@ -125,8 +127,13 @@ func (s *Search) decide(r *Run, runCalm func() (Run, error)) error {
 	if r.Status == Passed && !s.KeepOutput {
 		r.Output = ""
 	}
+	if len(r.failures) > 0 {
+		isMatch := func(f failure) bool { return strings.Contains(f.String(), singleSpaced(s.Match)) }
+		r.failure = r.failures[max(0, slices.IndexFunc(r.failures, isMatch))]
+	}
 	if r.Status == NotChecked && len(r.failures) > 0 {
-		counts := r.failures[0].offset < r.unsupportedAt || (s.Match != "" && s.matches(*r))
+		isRefusal := r.refused && strings.Contains(r.failure.message, syscall.ENOSYS.Error())
+		counts := r.failure.offset < r.unsupportedAt || (s.Match != "" && s.matches(*r) && !isRefusal)
 		// Zeros for statistics, for example, are harmless if the calm machine passes with them.
 		if !counts && !r.refused {
 			calm, err := runCalm()
@@ -145,8 +152,6 @@ func (s *Search) decide(r *Run, runCalm func() (Run, error)) error {
 	if len(r.failures) == 0 || r.Status == Passed || r.Status == Skipped {
 		return nil
 	}
-	isMatch := func(f failure) bool { return strings.Contains(f.String(), singleSpaced(s.Match)) }
-	r.failure = r.failures[max(0, slices.IndexFunc(r.failures, isMatch))]
 	for _, f := range slices.Concat([]failure{r.failure}, r.failures) {
 		if !slices.Contains(r.Failures, f.String()) {
 			r.Failures = append(r.Failures, f.String())

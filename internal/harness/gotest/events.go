@@ -93,6 +93,9 @@ func (b *Binary) ownName(file string) string {
 			return name
 		}
 	}
+	if strings.HasSuffix(file, "_test.go") { // as when the command line names files
+		return path.Base(file)
+	}
 	return ""
 }
 

@@ -2,18 +2,17 @@ package gotest
 
 import (
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
 )
 
 const (
-	// failedLine follows the message of a method such as t.Error.
-	failedLine = simPrefix + "failed\n"
 	// messageLinesMax is how much of a message identifies a failure. With testify, that includes
 	// the expected and the actual value.
 	messageLinesMax = 6
-	// searchedBytesMax limits the search for a failure's message, and for a crash's stack.
+	// searchedBytesMax limits the search for the user's code in a crash's stack.
 	searchedBytesMax = 64 << 10
 	// failuresMax limits the messages that are read of a run, and separately its crashes.
 	failuresMax = 100
@@ -29,9 +28,10 @@ type failure struct {
 func (f failure) String() string { return strings.TrimPrefix(f.place+": "+f.message, ": ") }
 
 var (
-	logLine   = regexp.MustCompile(`    (\S+\.go:\d+): (.*\n(?:        .*\n)*)`)
-	crashLine = regexp.MustCompile(`(?m)^(panic: |fatal error: |leak: a goroutine|WARNING: DATA RACE).*`)
-	stackLine = regexp.MustCompile(`(?m)^\s+(\S.*\.go):(\d+)( \+0x\w+)?$`)
+	// failureReport is printed for a method such as t.Error.
+	failureReport = regexp.MustCompile(simPrefix + `failure (.*?:\d+): ([^\x00]*)\x00`)
+	crashLine     = regexp.MustCompile(`(?m)^(panic: |fatal error: |leak: a goroutine|WARNING: DATA RACE).*`)
+	stackLine     = regexp.MustCompile(`(?m)^\s+(\S.*\.go):(\d+)( \+0x\w+)?$`)
 	// numbers matches a number, time, address or port, or a list of them.
 	numbers = regexp.MustCompile(`\w*\d[\w.µ]*([ ,:]+\w*\d[\w.µ]*)*`)
 )
@@ -53,15 +53,8 @@ func (f failure) resembles(other failure) bool {
 // findFailures returns the failures of a run in their order. exitedWithError is false if the run
 // passed or was ended.
 func (b *Binary) findFailures(output string, exitedWithError bool) (failures []failure) {
-	offset := 0
-	parts := strings.SplitN(output, failedLine, failuresMax)
-	for _, part := range parts[:len(parts)-1] {
-		offset += len(part)
-		if logged := logLine.FindAllStringSubmatch(part[max(0, len(part)-searchedBytesMax):], -1); logged != nil {
-			last := logged[len(logged)-1]
-			failures = append(failures, failure{last[1], summarize(last[2]), offset})
-		}
-		offset += len(failedLine)
+	for _, at := range failureReport.FindAllStringSubmatchIndex(output, failuresMax) {
+		failures = append(failures, failure{path.Base(output[at[2]:at[3]]), summarize(output[at[4]:at[5]]), at[0]})
 	}
 	if !exitedWithError {
 		return failures

@@ -49,6 +49,8 @@ func TestOnlyATestThatRanPasses(t *testing.T) {
 		{output: "--- PASS: TestA (0.00s)\ntesting: warning: no tests to run\n", want: Skipped},
 		{output: "", want: Skipped},
 		{output: "--- FAIL: TestA (0.00s)\n", want: Failed},
+		{output: "--- PASS: TestA (0.00s)\n--- FAIL: TestB (0.00s)\nFAIL\n", want: Failed},
+		{output: "--- FAIL: TestInner (0.00s)\n--- PASS: TestA (0.00s)\nPASS\n", want: Passed},
 		{"--- PASS: TestA (0.00s)\nleaked a goroutine\n", process.ExitStatus{Code: 1}, Failed},
 		{"--- FAIL: TestA (0.00s)\nlockstep sim: not simulated: x\n", process.ExitStatus{Code: 2}, NotChecked},
 		{"", process.ExitStatus{Code: -1, Signal: syscall.SIGKILL}, NotChecked},
@@ -96,7 +98,7 @@ func TestOnlyFilesOfTheUsersModuleAreOwn(t *testing.T) {
 func FuzzAnyOutputCanBeClassified(f *testing.F) {
 	const frame, event = simPrefix + "frame\t0x1\tm.f\t3\tm/a.go\n", simPrefix + "event\t"
 	f.Add(frame + event + "wake\t2\t5\t0x1\t0x1\n" + event + "step\t3\t6\t0x1\n    a.go:3: x\n" +
-		event + "fail\t3\t7\t0x1\t0x1\n" + failedLine + event + "start\t2\t9\t0x1")
+		event + "fail\t3\t7\t0x1\t0x1\n" + simPrefix + "failure a.go:3: x\x00" + event + "start\t2\t9\t0x1")
 	f.Add("panic: x\n\tm/a.go:3 +0x1\n" + simPrefix + "not simulated: y\n")
 	f.Fuzz(func(t *testing.T, output string) {
 		r := (&Binary{modulePath: "m"}).classify(output, process.ExitStatus{Code: 1}, "")
@@ -106,13 +108,13 @@ func FuzzAnyOutputCanBeClassified(f *testing.F) {
 }
 
 func TestAFailureIsFoundInTheOutput(t *testing.T) {
-	const refusal = simPrefix + "not simulated: x\n"
+	const refusal, failed = simPrefix + "not simulated: x\n", simPrefix + "failure "
 	for output, want := range map[string]string{
-		"    a.go:1: log\n    a.go:2: bad\n" + failedLine + failedLine + "    a.go:3: log\n": "[a.go:2: bad]",
-		"    a.go:2: \n        \tError Trace:\tm/a.go:2\n        \tError: no\n" + failedLine: "[a.go:2: Error: no]",
-		"    a.go:1: log\npanic: x\n\ttesting/testing.go:7 +0x1\n\tm/a.go:3 +0x1\n":          "[a.go:3: panic: x]",
-		"--- FAIL: Example (0.00s)\ngot:\nb\nwant:\na\n":                                     "[--- FAIL: Example (0.00s) got: b want: a]",
-		refusal + "first\nfatal log\n" + refusal:                                             "[fatal log]",
+		"    a.go:1: log\n" + failed + "a.go:2: bad: 1\n\x00    a.go:3: log\n":      "[a.go:2: bad: 1]",
+		failed + "a.go:2: \n \tError Trace:\tm/a.go:2\n \tError: no\n\x00":          "[a.go:2: Error: no]",
+		"    a.go:1: log\npanic: x\n\ttesting/testing.go:7 +0x1\n\tm/a.go:3 +0x1\n": "[a.go:3: panic: x]",
+		"--- FAIL: Example (0.00s)\ngot:\nb\nwant:\na\n":                            "[--- FAIL: Example (0.00s) got: b want: a]",
+		refusal + "first\nfatal log\n" + refusal:                                    "[fatal log]",
 	} {
 		assert.Equal(t, want, fmt.Sprint((&Binary{modulePath: "m"}).findFailures(output, true)))
 	}

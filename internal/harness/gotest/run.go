@@ -144,6 +144,7 @@ func (t *Test) DebugCommand() (string, error) {
 		return "", err
 	}
 	env, args := b.command(selector, t.plan, temp)
+	env = append(env, "GOSIM_QUIET=1")
 	dlv := []string{"dlv", "exec", "--allow-non-terminal-interactive", b.path, "--"}
 	return fmt.Sprintf("(cd %s && mkdir -m 700 %s && trap %s EXIT && env %s)", quote.Word(b.dir), quote.Word(temp),
 		quote.Word("rm -rf "+quote.Word(temp)), quote.Words(slices.Concat(env, dlv, args)...)), os.Remove(temp)

@@ -39,9 +39,10 @@ var bySeverity = []Status{Skipped, Passed, NotChecked, FailedOtherwise, Failed}
 // isSettled reports whether further seeds are useless. A test that is not checked may still fail
 // with some seed, so it gets a little time.
 func (t *Test) isSettled() bool {
-	const skipsMin, uncheckedCPUSeconds = 3, 2
+	const skipsMax, uncheckedMax, uncheckedCPUSeconds = 3, 200, 2
 	useless := t.Runs[NotChecked] + t.Runs[Skipped] + t.Runs[Passed] + t.Runs[FailedOtherwise] - t.useful
-	isEvident := t.Runs[Skipped] >= skipsMin || t.exceeded || t.CPUSeconds > uncheckedCPUSeconds
+	isEvident := t.Runs[Skipped] >= skipsMax || useless >= uncheckedMax ||
+		t.exceeded || t.CPUSeconds > uncheckedCPUSeconds
 	return t.Status == Failed || (useless > t.useful && isEvident)
 }
 

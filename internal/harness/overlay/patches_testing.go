@@ -2,7 +2,10 @@ package overlay
 
 const (
 	syscallFile = "syscall/syscall_linux.go"
+	testingFile = "testing/testing.go"
 	intercept   = "if simHandles(trap, a1, a2) { return simCall(trap, a1, a2, a3, "
+	// A mock of testing.T has level 0.
+	expectFailure = "if c.level > 0 { runtime.SimExpectFailure() }"
 )
 
 // testPatches let an unchanged test binary run from a seed, on Linux. Other programs have them too,
@@ -14,13 +17,18 @@ var testPatches = []patch{
 		onEntry("runtime/panic.go", "startpanic_m(", "simReport()"),
 	}},
 	{reason: "the list of tests is set apart from what TestMain prints", edits: []edit{
-		inTest("testing/testing.go", "listTests(", `fmt.Print("\nlockstep sim: tests\n")`),
+		inTest(testingFile, "listTests(", `fmt.Print("\nlockstep sim: tests\n")`),
 	}},
-	{reason: "each failure of a test or its subtests is marked in the output", edits: []edit{
-		inTest("testing/testing.go", "(c *common) Fail(", "if c.level == 1 { runtime.SimFailed() }"),
+	{reason: "each failure is reported, and can't be confused with a line of t.Log", edits: []edit{
+		inTest(testingFile, "(c *common) Error(", expectFailure),
+		inTest(testingFile, "(c *common) Errorf(", expectFailure),
+		inTest(testingFile, "(c *common) Fatal(", expectFailure),
+		inTest(testingFile, "(c *common) Fatalf(", expectFailure),
+		after(testingFile, "s = n.callSite(3) + s", "runtime.SimLogged(s)"),
+		inTest(testingFile, "(c *common) Fail(", "if c.level == 1 { runtime.SimFailed() }"),
 	}},
 	{reason: "a leaked goroutine can fail the tests", edits: []edit{
-		before("testing/testing.go", "if !anyFailed && race.Errors() > 0 {",
+		before(testingFile, "if !anyFailed && race.Errors() > 0 {",
 			"anyFailed = anyFailed || runtime.SimLeaks()"),
 	}},
 	{reason: "the goroutine of a time.AfterFunc has the same identity in any schedule", edits: []edit{

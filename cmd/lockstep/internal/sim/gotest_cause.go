@@ -44,8 +44,8 @@ func printCause(out io.Writer, t *gotest.Test, isShrunk bool) {
 	if len(c.Delays) > 0 && c.Count > len(c.Delays) {
 		fmt.Fprintf(out, "    and %s\n", human.Count(c.Count-len(c.Delays), "other delay"))
 	}
-	if !slices.Contains(t.Failures, c.Failure) {
-		fmt.Fprintf(out, "    The failure is then: %s\n", shortenFailure(c.Failure))
+	if !slices.Equal(t.Failures, []string{c.Failure}) {
+		fmt.Fprintf(out, "    That causes the failure: %s\n", shortenFailure(c.Failure))
 	}
 }
 

@@ -234,8 +234,8 @@ func (s *testSettings) replayTestCommand(t *gotest.Test, namePackage bool, seed 
 	}
 	words = slices.Concat(words, []string{"--seed", seed}, more)
 	profile := cmp.Or(t.Profile, s.Profile)
-	// A failure after an unsupported action may count only because it has the text.
-	needsMatch := t.Status == gotest.Failed && t.Reason != "" && s.match != ""
+	// The text may choose among failures, or make one count after an unsupported action.
+	needsMatch := t.Status == gotest.Failed && s.match != "" && (t.Reason != "" || len(t.Failures) > 1)
 	if needsMatch {
 		words = append(words, "--match", s.match)
 	}

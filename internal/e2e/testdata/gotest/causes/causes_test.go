@@ -139,3 +139,12 @@ func TestCollectorOnCalmMachine(t *testing.T) {
 		t.Fatal("a goroutine is left")
 	}
 }
+
+func TestEachWayToFail(t *testing.T) {
+	t.Cleanup(func() { t.Error("in a cleanup") })
+	defer func() { t.Fatal(recover()) }()
+	t.Log("no failure")
+	new(testing.T).Error("of a mock")
+	t.Fail()
+	panic("recovered")
+}

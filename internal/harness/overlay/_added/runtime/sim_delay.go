@@ -57,7 +57,10 @@ type simTestG struct {
 	turn    uint64 // the switch at which it is due
 	arrival uint64 // orders the goroutines with the same turn
 	held    bool   // its delay has been printed, and has not ended
-	leaked  bool   // see simMarkLeaks
+
+	leaked      bool // see simMarkLeaks
+	logsFailure bool // its next message is that of a failure
+	hasFailed   bool
 }
 
 // simHash mixes two numbers.

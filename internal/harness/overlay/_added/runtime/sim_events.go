@@ -1,7 +1,10 @@
 package runtime
 
-// With GOSIM_DESCRIBE, a test prints its delays, the steps of other goroutines during them, and its
-// failures. Printing takes no step, so it does not change the run. Package gotest reads the events.
+// A test reports its failures to package gotest. With GOSIM_DESCRIBE it also prints events: its
+// delays, and the steps of other goroutines during them. Printing takes no step, so it does not
+// change the run.
+
+import "internal/strconv"
 
 const (
 	simFramesMax = 64
@@ -19,16 +22,34 @@ var simEvents struct {
 	printed       [1 << 14]uint64 // a cache of what has been printed
 }
 
-// SimFailed is called when a test fails, after its message. A panic prints its own, later.
+// SimExpectFailure is called by methods such as t.Error, before they log their message.
+func SimExpectFailure() { getg().sim.logsFailure = true }
+
+// SimLogged is called with each message of a test, which begins with a file and line.
+func SimLogged(message string) {
+	const bytesMax = 2000
+	if gp := getg(); gp.sim.logsFailure {
+		gp.sim.logsFailure = false
+		simPrintFailure(message[:min(len(message), bytesMax)])
+	}
+}
+
+// SimFailed is called by t.Fail. A panic, or a message of this goroutine, is a better report.
 func SimFailed() {
-	gp := getg()
-	if gp._panic != nil {
-		return
+	if gp := getg(); !gp.sim.hasFailed && gp._panic == nil {
+		file, line := simTestCaller()
+		simPrintFailure(file + ":" + strconv.Itoa(int(line)) + ": fails without a message")
 	}
+}
+
+func simPrintFailure(message string) {
+	getg().sim.hasFailed = true
 	if simEvents.describe {
-		simPrintEvent(gp, "fail")
+		simPrintEvent(getg(), "fail")
 	}
-	print(simPrefix, "failed\n")
+	if !simTest.quiet {
+		print(simPrefix, "failure ", message, "\x00")
+	}
 }
 
 func simPrintDelay(gp *g, kind string) {

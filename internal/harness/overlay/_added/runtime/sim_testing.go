@@ -31,6 +31,7 @@ var SimTesting bool
 var simTest struct {
 	initialized bool // the init functions have returned
 	checksLeaks bool
+	quiet       bool // the user reads the output, and not package gotest
 
 	unsupported             string
 	sampledMemory, calledGC bool
@@ -57,6 +58,7 @@ func simRunTest() {
 	simTest.checksLeaks, simEvents.describe = number("LEAKS") != 0, number("DESCRIBE") != 0
 	simDelays.overtakeBits, simDelays.pauseOneIn = number("OVERTAKE"), number("PAUSE")
 	simDelays.stallMax, simDelays.long = int64(number("STALL_MAX")), number("LONG") != 0
+	simTest.quiet = number("QUIET") != 0
 	simAllow(gogetenv("GOSIM_KEYS"))
 	SimRun(SimOptions{
 		Seed: number("SEED"), SwitchOneIn: number("SWITCH"), SleepOneIn: number("SLEEP"),
@@ -83,7 +85,7 @@ func simReport() {
 	if simTest.unsupported != "" { // again, in case that stderr was redirected
 		print(simPrefix, "not simulated: ", simTest.unsupported, "\n")
 	}
-	if SimTesting {
+	if SimTesting && !simTest.quiet {
 		elapsed := sim.bubble.now - simTest.start
 		hash := sim.result.Schedule ^ simHash(uint64(elapsed), simTest.draws)
 		print(simPrefix, "run ", hex(hash), " took ", elapsed, "ns, sampled memory: ", simTest.sampledMemory,
