@@ -57,9 +57,11 @@ func (n *node) replaceChannel(next *channel) {
 		if pipeline != nil {
 			pipeline.drain()
 		}
-		stop := context.AfterFunc(n.client.context, func() { _ = old.Close() })
+		// A concurrent second Close would keep the first from stopping the channel's resolver.
+		closeOld := sync.OnceFunc(func() { _ = old.Close() })
+		stop := context.AfterFunc(n.client.context, closeOld)
 		defer stop()
 		old.calls.Wait()
-		_ = old.Close() // fails only if it is closed already
+		closeOld()
 	})
 }
