@@ -121,7 +121,7 @@ func (n *Node) finishEntry(e *raftpb.Entry) {
 	n.applies.term = e.GetTerm()
 	n.evidence.sampler.Add(e.GetIndex(), e.GetTerm(), e.GetData())
 	if n.role.State == Leader && e.GetTerm() == n.term {
-		n.logTime.begin(n.term, n.clock.now)
+		n.logTime.begin(n.term, n.clock.now, n.machine.LogTime())
 	}
 	n.snapshots.since.add(e)
 	switch e.GetType() {

@@ -20,7 +20,7 @@ const (
 	// EventPersisted (ID, Index) says that the append with that id, and all earlier ones, are
 	// durable. Index holds the nanoseconds that the write and its sync took.
 	EventPersisted
-	// EventPropose (ID, Command) is a client's write.
+	// EventPropose (ID, Command, Deadline) is a client's write.
 	EventPropose
 	// EventRead (ID) is a client's linearizable read.
 	EventRead
@@ -124,6 +124,9 @@ type Event struct {
 	Applicant *Applicant
 	Report    *crosscheck.Report
 	Read      *LogRead
+	// Deadline is when the driver will cancel a write, on the clock of Now; 0: not known. It lets
+	// an overloaded leader refuse a write that it would otherwise hold in vain.
+	Deadline int64
 }
 
 // Staged is a received snapshot whose file is durable and verified. Machine is usually nil: the

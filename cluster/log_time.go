@@ -15,6 +15,8 @@ type logTime struct {
 	// loggedUntil is the value of clock.now up to which proposed batches have added the elapsed
 	// time to the replicated clock.
 	loggedUntil int64
+	// loggedMillis is what the replicated clock will show once those batches are applied.
+	loggedMillis uint64
 	// expiryIndex is the applied index at which proposeLeaseExpiry last tried to propose.
 	expiryIndex uint64
 }
@@ -22,10 +24,11 @@ type logTime struct {
 const nanosPerMilli = 1_000_000
 
 // begin starts measuring elapsed time for the replicated clock, unless it has already started in
-// this term. A leader calls it when it applies an entry of its own term.
-func (t *logTime) begin(term uint64, now int64) {
+// this term. A leader calls it when it applies an entry of its own term. millis is the time of
+// that clock.
+func (t *logTime) begin(term uint64, now int64, millis uint64) {
 	if t.term != term {
-		*t = logTime{term: term, began: now, loggedUntil: now}
+		*t = logTime{term: term, began: now, loggedUntil: now, loggedMillis: millis}
 	}
 }
 
@@ -37,27 +40,46 @@ func (t *logTime) takeMillis(now int64) (millis uint64) {
 	passed := max(0, now-t.loggedUntil) / nanosPerMilli
 	if passed > kv.ElapsedMillisMax {
 		t.loggedUntil = now
+		t.loggedMillis += kv.ElapsedMillisMax
 		return kv.ElapsedMillisMax
 	}
 	t.loggedUntil += passed * nanosPerMilli
+	t.loggedMillis += uint64(passed)
 	return uint64(passed)
 }
 
 // batchTime returns the time on this node's clock up to which the next log entry may advance the
-// replicated clock, by which leases expire. The entry holds commands, and remaining stay queued.
-// The result is not before the arrival of the entry's own commands. Otherwise a keep-alive that has
-// overtaken older writes would be backdated, and its lease would expire early. Nor is it after the
-// arrival of a remaining keep-alive, whose lease could otherwise expire while it waits: no command
-// is queued ahead of a keep-alive that arrived before it.
+// replicated clock, by which leases and request keys expire. The entry holds commands, and
+// remaining stay queued. The result is:
+//
+//   - not before the arrival of the entry's own commands. Otherwise a renewal that has overtaken
+//     older writes would be backdated, and its lease would expire early.
+//   - not after the arrival of a remaining keep-alive, whose lease could otherwise expire while it
+//     waits. No command is queued ahead of a keep-alive that arrived before it.
+//   - not after the arrival of a retry that may lose its request key. Such a retry is the last
+//     command of its entry, and no command passes it.
 func (n *Node) batchTime(commands, remaining []queuedProposal) int64 {
-	if len(remaining) == 0 {
-		return n.clock.now
-	}
-	until := remaining[0].arrived
+	until := commands[0].arrived
 	for i := range commands {
 		until = max(until, commands[i].arrived)
 	}
-	return until
+	switch {
+	case n.mayLoseRequestKey(&commands[len(commands)-1]):
+		return until
+	case len(remaining) == 0:
+		return n.clock.now
+	}
+	return max(until, remaining[0].arrived)
+}
+
+// mayLoseRequestKey reports whether the command has a request key that could expire if an entry
+// advanced log time up to now. If the command is a retry, it would then be applied twice.
+func (n *Node) mayLoseRequestKey(q *queuedProposal) bool {
+	if len(q.command.RequestKey) == 0 || n.machine.Version() < 2 {
+		return false
+	}
+	unlogged := uint64(n.clock.now-n.logTime.loggedUntil) / nanosPerMilli
+	return n.logTime.loggedMillis+unlogged >= n.machine.RequestKeyExpiry(q.command.RequestKey)
 }
 
 // logTimeNanos is the longest that a leader waits for a client's write before it proposes an empty

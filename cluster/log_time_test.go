@@ -15,20 +15,20 @@ func TestLogTime(t *testing.T) {
 		var l logTime
 		start := rapid.Int64Range(0, 1e12).Draw(t, "start")
 		now, total := start, uint64(0)
-		l.begin(3, now)
+		l.begin(3, now, 0)
 		fast := true
 		for range rapid.IntRange(1, 50).Draw(t, "batches") {
 			pause := rapid.OneOf(rapid.Int64Range(0, 3_000_000), rapid.Int64Range(0, 5e9)).Draw(t, "pause")
 			fast = fast && pause <= kv.ElapsedMillisMax*nanosPerMilli-nanosPerMilli
 			now += pause
-			l.begin(3, now) // as each entry of the term does
+			l.begin(3, now, 0) // as each entry of the term does
 			total += l.takeMillis(now)
 			require.LessOrEqual(t, total, uint64((now-start)/nanosPerMilli))
 		}
 		if fast {
 			require.Equal(t, uint64((now-start)/nanosPerMilli), total)
 		}
-		l.begin(4, now+1e9)
+		l.begin(4, now+1e9, 0)
 		require.Zero(t, l.takeMillis(now+1e9), "what passed between two leaders does not count")
 	})
 }
@@ -67,7 +67,7 @@ func TestTimePassesForRequestKeys(t *testing.T) {
 
 func TestAShortTermAddsHalfOfItsTime(t *testing.T) {
 	var clock logTime
-	clock.begin(1, 0)
+	clock.begin(1, 0, 0)
 	logged := uint64(0)
 	for millis := int64(100); millis <= 5000; millis += 50 {
 		if now := millis * nanosPerMilli; clock.isDue(now) {

@@ -178,7 +178,7 @@ func (n *Node) handle(e *Event) {
 		n.onPersisted(e.ID)
 	case EventPropose:
 		n.noteRequest()
-		n.onPropose(e.ID, e.Command)
+		n.onPropose(e.ID, e.Command, e.Deadline)
 	case EventRead, EventGet:
 		n.noteRequest()
 		n.onRead(e.ID, e.Kind == EventGet)

@@ -1,81 +1,111 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/internal/overload"
-	"github.com/lockstepdb/lockstep/kv"
 )
 
-// While more writes arrive than its quorum's links or disks can carry, a leader refuses those that
-// wait too long. Keep-alives overtake the queue, but no batch, so batches on a slow link are small.
-// A write that is not refused still waits for the batches in flight: up to 4 s with values of
-// 100 kB on a saturated link of 1 MB/s, and up to five syncs on a slow disk.
-//
-// The leader does not learn that a client without a deadline has hung up, if its write came through
-// a follower or a pipeline. Refusals then begin later, when writes expire or fill the queue.
-
-// overtakingMax bounds the keep-alives that overtake for one batch. It is half a batch, so that
-// they can't starve other writes.
-const overtakingMax = 2048
+// While more writes arrive than its quorum's links or disks can carry, a leader reorders its queue
+// as package overload decides. Renewals overtake the queue, but no batch, so batches on a slow link
+// are small. Every write still waits for the batches in flight: up to 4 s with values of 100 kB on
+// a saturated link of 1 MB/s, and up to five syncs on a slow disk.
 
 // slowQueueNanos is the wait from which a full queue is overloaded, and not filled by a burst.
 const slowQueueNanos = 2_000_000_000
 
-// refuseIfOverloaded runs at each tick. It spares enough writes to fill the next batch, because on
-// a slow disk those wait for longer than overload.WaitNanos under any load.
+// refuseIfOverloaded runs at each tick.
 func (n *Node) refuseIfOverloaded() {
-	isLate := func(q queuedProposal) bool {
-		return n.clock.now-q.arrived >= overload.WaitNanos && !hasReservedRoom(q.command)
-	}
-	p, surplus := &n.proposals, n.surplusCommands()
-	backlog := slices.ContainsFunc(p.queue[:surplus], isLate)
-	refuse := p.overload.Observe(n.clock.now, len(p.queue)+p.open, backlog)
-	if !refuse {
+	if !n.hasBacklog() {
 		return
 	}
+	n.sortQueue()
+	refused := n.proposals.overload.Refused(n.clock.now, n.queuedWrites(), n.batchBytes())
 	visited := 0
-	n.dropQueued(ReasonOverloaded, func(q *queuedProposal) bool {
+	n.dropQueued(ReasonOverloaded, func(*queuedProposal) bool {
+		_, found := slices.BinarySearch(refused, visited)
 		visited++
-		return visited <= surplus && isLate(*q)
+		return found
 	})
 }
 
-// noteFullQueue counts a write that a full and slow queue has refused as abandoned. No write may
-// expire in that queue, and cancellations don't reach the leader through a follower or a pipeline.
-func (n *Node) noteFullQueue(bytes int) {
-	p := &n.proposals
-	if p.queuedBytes >= n.config.PendingBytesMax && n.clock.now-p.queue[0].arrived >= slowQueueNanos {
-		p.overload.Abandoned(bytes)
-	}
-}
-
-// surplusCommands returns how many commands are queued ahead of the newest ones that fill a batch.
-func (n *Node) surplusCommands() int {
-	queue, bytes, work := n.proposals.queue, 0, 0
-	for len(queue) > 0 && n.batchHasRoom(bytes, work) {
-		q := &queue[len(queue)-1]
-		queue, bytes, work = queue[:len(queue)-1], bytes+q.bytes, work+q.cost.Work()
-	}
-	return len(queue)
-}
-
-// prioritizeKeepAlives moves the oldest keep-alives to the front of the queue, unless the next
-// batch takes all commands anyway. No command passes a keep-alive, which batchTime relies on.
-func (n *Node) prioritizeKeepAlives() {
-	if n.surplusCommands() == 0 {
+// arrangeQueue moves the commands for the next batch to the front of the queue. No command passes
+// one of the kind overload.Urgent, which batchTime relies on.
+func (n *Node) arrangeQueue() {
+	n.sortQueue()
+	if !n.hasBacklog() {
 		return
 	}
-	isKeepAlive := func(q queuedProposal) bool { return q.command.Kind == kv.KeepAlive }
-	queue, end := n.proposals.queue, 0
-	var keepAlives []queuedProposal
-	for i := 0; i < len(queue) && len(keepAlives) < overtakingMax; i++ {
-		if isKeepAlive(queue[i]) {
-			keepAlives, end = append(keepAlives, queue[i]), i+1
+	queue := n.proposals.queue
+	order := n.proposals.overload.Next(n.clock.now, n.queuedWrites(), n.batchBytes())
+	front := make([]queuedProposal, len(order))
+	for at, i := range order {
+		front[at] = queue[i]
+		queue[i].command = nil
+	}
+	rest := slices.DeleteFunc(queue[:slices.Max(order)+1], func(q queuedProposal) bool { return q.command == nil })
+	copy(queue[len(front):], rest)
+	copy(queue, front)
+}
+
+// sortQueue restores the order of arrival, if a batch has left some of the commands that
+// arrangeQueue moved.
+func (n *Node) sortQueue() {
+	queue := n.proposals.queue
+	for i := 1; i < len(queue); i++ {
+		if queue[i].arrived < queue[i-1].arrived {
+			slices.SortStableFunc(queue, func(a, b queuedProposal) int { return cmp.Compare(a.arrived, b.arrived) })
+			return
 		}
 	}
-	copy(queue[len(keepAlives):], slices.DeleteFunc(queue[:end], isKeepAlive))
-	copy(queue, keepAlives)
+}
+
+// hasBacklog reports whether the next batch can't take all queued commands.
+func (n *Node) hasBacklog() bool {
+	queue, bytes, work := n.proposals.queue, 0, 0
+	for i := range queue {
+		if !n.batchHasRoom(bytes, work) {
+			return true
+		}
+		bytes, work = bytes+queue[i].bytes, work+queue[i].cost.Work()
+	}
+	return false
+}
+
+// batchBytes returns the size at which a batch is full.
+func (n *Node) batchBytes() int {
+	most := int(n.config.MessageBytesMax)
+	return min(most, cmp.Or(n.proposals.batchLimit.bytes, most))
+}
+
+// queuedWrites describes the queue for package overload. A command's size is its bytes, or the same
+// share of a batch as its CPU cost if that is more. The result is valid until the next call.
+func (n *Node) queuedWrites() []overload.Write {
+	p, batchBytes, batchWork := &n.proposals, n.batchBytes(), n.knobs.EntryWork.Or(entryWorkMax)
+	p.writes = p.writes[:0]
+	for i := range p.queue {
+		q := &p.queue[i]
+		w := overload.Write{Kind: overload.KindOf(q.command), Arrived: q.arrived, Timeout: q.timeout}
+		w.Size = max(q.bytes, q.cost.Work()*batchBytes/batchWork)
+		if n.mayLoseRequestKey(q) {
+			w.Kind = overload.Urgent
+		}
+		p.writes = append(p.writes, w)
+	}
+	return p.writes
+}
+
+// noteFullQueue counts a write that a full and slow queue has refused as wasted. The writes in that
+// queue may never expire, and older clients and followers don't say that a caller has left.
+func (n *Node) noteFullQueue() {
+	p := &n.proposals
+	if p.queuedBytes < n.config.PendingBytesMax {
+		return
+	}
+	if waited := n.clock.now - p.queue[0].arrived; waited >= slowQueueNanos {
+		p.overload.Abandoned(n.clock.now, waited, n.requestNanos(), n.requestNanos())
+	}
 }
 
 // batchLimit bounds a batch to what the quorum's links carry in about an election timeout, which is
@@ -115,17 +145,30 @@ func (l *batchLimit) onApplied(batch *inflightBatch, c *Config) {
 // timeLinks runs at each tick, and counts it if the batches in flight wait only for links.
 func (n *Node) timeLinks() {
 	p, election := &n.proposals, n.config.ElectionTicks
-	hasBusyDisk := func(v voterProgress) bool {
-		responds := v.respondedAt > 0 && n.clock.ticks-v.respondedAt < responseElections*uint64(election)
-		return responds && v.flags&flagDiskIdle == 0
-	}
 	if len(p.inflight) == 0 {
 		p.batchLimit.congested = false
-	} else if n.appendTicks() <= 1 && !slices.ContainsFunc(n.stall.voters, hasBusyDisk) {
+	} else if !n.commitWaitsForDisk() {
 		p.batchLimit.linkTicks++
 		p.batchLimit.congested = p.batchLimit.congested || p.inflight[0].linkTicks > election
 		for i := range p.inflight {
 			p.inflight[i].linkTicks++
 		}
 	}
+}
+
+// commitWaitsForDisk reports whether this leader's disk is busy, or that of a follower that the
+// quorum needs. A follower whose disk hangs is always busy, but the others commit without it.
+func (n *Node) commitWaitsForDisk() bool {
+	idle, busy := 1, 0 // this leader is idle, and sends itself no heartbeats
+	for _, v := range n.stall.voters {
+		silence := n.clock.ticks - v.respondedAt
+		switch {
+		case v.respondedAt == 0, silence >= responseElections*uint64(n.config.ElectionTicks):
+		case v.flags&flagDiskIdle != 0:
+			idle++
+		default:
+			busy++
+		}
+	}
+	return n.appendTicks() > 1 || (busy > 0 && 2*idle <= len(n.stall.voters))
 }

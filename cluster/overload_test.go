@@ -1,9 +1,9 @@
 package cluster
 
 import (
-	"cmp"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/overload"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
@@ -30,28 +30,46 @@ type loadScenario struct {
 
 	writes   []*loadWrite
 	open     []*loadWrite
-	closedBy int // the number of callers that write again as soon as they have a reply
-	// closedPatience is how many seconds those callers wait; default 20.
-	closedPatience int
+	closedBy int        // the number of callers that write again as soon as they have a reply
+	closed   loadCaller // how those callers behave
+	offered  loadCaller // how those of offer do
+}
 
-	hidesCancellations bool
+// loadCaller says how callers give up.
+type loadCaller struct {
+	ticks   int  // after which they do
+	stated  bool // they say so in advance
+	hidden  bool // they don't even say so afterwards
+	patient bool // a test expects all their writes to succeed
+}
+
+var patientCaller = loadCaller{ticks: 20 * ticksPerSecond, patient: true}
+
+func hangsUp(seconds float64) loadCaller { return loadCaller{ticks: int(seconds * ticksPerSecond)} }
+
+func states(seconds float64) loadCaller {
+	return loadCaller{ticks: int(seconds * ticksPerSecond), stated: true}
 }
 
 type loadWrite struct {
-	id                     uint64
-	began, ended, patience int // in ticks
-	keepAlive              bool
-	reply                  Reply
+	loadCaller
+	id           uint64
+	began, ended int // in ticks
+	keepAlive    bool
+	closedLoop   bool
+	reply        Reply
 }
 
 // newLoadScenario returns a scenario whose link carries that many values a second.
 func newLoadScenario(t *testing.T, linkValues, syncTicks int) *loadScenario {
 	t.Parallel()
 	s := &loadScenario{linkBytes: linkValues * loadValueBytes / ticksPerSecond, syncTicks: syncTicks}
+	s.closed, s.offered = patientCaller, states(5)
 	s.hangScenario = &hangScenario{hangs: map[uint64]bool{}, scenario: newScenario(t, 3, func(c *Config) {
 		c.TickNanos, c.ElectionTicks, c.RequestTicks = 1e9/ticksPerSecond, 10, 20*ticksPerSecond
 		c.MessageBytesMax, c.EntryBytesMax = 10*loadValueBytes, 11*loadValueBytes
 	})}
+	s.quiet = true
 	s.campaign(1)
 	for peer := uint64(2); peer <= 3; peer++ {
 		s.step(1, Event{Kind: EventMemberVersion, Peer: peer, Index: kv.BatchVersion})
@@ -67,28 +85,34 @@ func newLoadScenario(t *testing.T, linkValues, syncTicks int) *loadScenario {
 	return s
 }
 
-func (s *loadScenario) send(c *kv.Command, patienceSeconds int) *loadWrite {
+func (s *loadScenario) send(c *kv.Command, caller loadCaller) *loadWrite {
 	s.request++
-	w := &loadWrite{
-		id: s.request, began: s.tick, patience: patienceSeconds * ticksPerSecond, keepAlive: c.Kind == kv.KeepAlive,
-	}
+	w := &loadWrite{loadCaller: caller, id: s.request, began: s.tick, keepAlive: c.Kind == kv.KeepAlive}
 	s.writes, s.open = append(s.writes, w), append(s.open, w)
-	s.step(1, Event{Kind: EventPropose, ID: w.id, Command: c})
+	e := Event{Kind: EventPropose, ID: w.id, Command: c}
+	if caller.stated {
+		e.Deadline = s.nodes[1].node.clock.now + int64(caller.ticks)*1e9/ticksPerSecond
+	}
+	s.step(1, e)
 	return w
 }
 
-func (s *loadScenario) sendPuts(count, bytes, patienceSeconds int) {
+func (s *loadScenario) sendPut(bytes int, caller loadCaller) *loadWrite {
+	return s.send(&kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, bytes)}, caller)
+}
+
+func (s *loadScenario) sendPuts(count, bytes int, caller loadCaller) {
 	for range count {
-		s.send(&kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, bytes)}, patienceSeconds)
+		s.sendPut(bytes, caller)
 	}
 }
 
-// offer sends puts at a steady rate, whose callers wait for 5 s, and a keep-alive each second.
+// offer sends puts at a steady rate, and a keep-alive each second.
 func (s *loadScenario) offer(perSecond, seconds int) {
 	for i := range seconds * ticksPerSecond {
-		s.sendPuts((i+1)*perSecond/ticksPerSecond-i*perSecond/ticksPerSecond, loadValueBytes, 5)
+		s.sendPuts((i+1)*perSecond/ticksPerSecond-i*perSecond/ticksPerSecond, loadValueBytes, s.offered)
 		if i%ticksPerSecond == 0 {
-			s.send(&kv.Command{Kind: kv.KeepAlive, Lease: 1}, 20)
+			s.send(&kv.Command{Kind: kv.KeepAlive, Lease: 1}, patientCaller)
 		}
 		s.advance()
 	}
@@ -113,27 +137,32 @@ func (s *loadScenario) advance() {
 			s.syncEnds = s.tick + s.syncTicks
 		}
 	}
-	for id := uint64(1); id <= 2; id++ {
+	for id := uint64(1); id <= 3 && !s.nodes[id].crashed; id++ {
 		s.tickOnce(id)
 		s.exchange()
 	}
-	open := s.open
+	open, closedLoops := s.open, 0
 	s.open = nil
 	for _, w := range open {
-		if s.tick-w.began == w.patience && !s.hidesCancellations {
+		if s.tick-w.began == w.ticks && !w.hidden {
 			s.step(1, Event{Kind: EventCancel, ID: w.id})
 		}
 		var answered bool
 		if w.reply, answered = s.replies[w.id]; answered {
 			w.ended = s.tick
-		} else {
-			s.open = append(s.open, w)
+			continue
+		}
+		s.open = append(s.open, w)
+		if w.closedLoop {
+			closedLoops++
 		}
 	}
-	s.sendPuts(s.closedBy-len(s.open), loadValueBytes, cmp.Or(s.closedPatience, 20))
+	for range s.closedBy - closedLoops {
+		s.sendPut(loadValueBytes, s.closed).closedLoop = true
+	}
 }
 
-type loadResult struct{ done, overloaded, failed, keepAliveTicksMax int }
+type loadResult struct{ done, overloaded, failed, patientFailed, keepAliveTicksMax int }
 
 // result ends the load, and counts the puts that began in a range of seconds.
 func (s *loadScenario) result(from, to int) (r loadResult) {
@@ -146,15 +175,34 @@ func (s *loadScenario) result(from, to int) (r loadResult) {
 			require.Equal(s.t, Done, w.reply.Outcome, "a keep-alive")
 			r.keepAliveTicksMax = max(r.keepAliveTicksMax, w.ended-w.began)
 		case w.began < from*ticksPerSecond || w.began >= to*ticksPerSecond:
-		case w.reply.Outcome == Done:
+		case w.reply.Outcome == Done && w.ended-w.began <= w.ticks:
 			r.done++
+		case w.patient:
+			r.patientFailed++
 		case w.reply.Outcome == Refused && w.reply.Reason == ReasonOverloaded:
 			r.overloaded++
 		default:
 			r.failed++
 		}
 	}
+	s.t.Logf("from %d s to %d s: %+v", from, to, r)
 	return r
+}
+
+// loadBottleneck is a narrow link or a slow disk, with the puts that it carries in a second.
+type loadBottleneck struct{ linkValues, syncTicks, capacity int }
+
+var loadBottlenecks = map[string]loadBottleneck{"link": {10, 0, 10}, "disk": {0, 16, 24}}
+
+// forEachBottleneck runs a test on both, with the default timeout for requests.
+func forEachBottleneck(t *testing.T, name string, test func(t *testing.T, s *loadScenario, capacity int)) {
+	for bottleneck, b := range loadBottlenecks {
+		t.Run(name+"/"+bottleneck, func(t *testing.T) {
+			s := newLoadScenario(t, b.linkValues, b.syncTicks)
+			s.nodes[1].node.config.RequestTicks = 10 * ticksPerSecond
+			test(t, s, b.capacity)
+		})
+	}
 }
 
 func TestOverloadIsRefusedAndEndsWithTheLoad(t *testing.T) {
@@ -168,68 +216,105 @@ func TestOverloadIsRefusedAndEndsWithTheLoad(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newLoadScenario(t, c.linkValues, c.syncTicks)
 			s.nodes[1].node.config.AppendsInflightMax = c.batches
-			s.offer(c.offered, 45)
-			s.offer(min(c.capacity*3/4, 12), 6) // at most a batch for each sync
-			s.sendPuts(5*c.capacity, loadValueBytes, 20)
+			s.offer(c.offered, 15)
+			for range 30 {
+				s.offer(c.offered, 1)
+				require.True(t, s.nodes[1].node.Status().Overloaded, "at tick %d", s.tick)
+			}
+			s.offer(min(c.capacity/2, 12), 12) // at most a batch for each sync
+			s.sendPuts(5*c.capacity, loadValueBytes, patientCaller)
 
 			r := s.result(15, 45)
 			require.GreaterOrEqual(t, r.done, 30*c.capacity*9/10)
-			require.Zero(t, r.failed)
-			require.Positive(t, r.overloaded)
+			require.Less(t, r.failed, r.overloaded/10)
 			require.LessOrEqual(t, r.keepAliveTicksMax, 3*ticksPerSecond)
-			r = s.result(47, 60)
-			require.Zero(t, r.overloaded+r.failed, "of a load that fits, and of a burst after it")
-		})
-	}
-}
-
-// A closed loop always has late writes, which alone must not keep the refusals going.
-func TestRefusalsEndForAClosedLoopThatFits(t *testing.T) {
-	for bottleneck, c := range map[string][2]int{"link": {10, 0}, "disk": {0, 16}} {
-		t.Run(bottleneck, func(t *testing.T) {
-			s := newLoadScenario(t, c[0], c[1])
-			s.offer(50, 15)
-			require.True(t, s.nodes[1].node.Status().Overloaded)
-			s.closedBy = 60
-			s.offer(0, 50)
+			r = s.result(52, 60)
+			require.Zero(t, r.overloaded+r.failed+r.patientFailed, "of a load that fits, and of a burst after it")
+			s.offer(0, 16)
 			require.False(t, s.nodes[1].node.Status().Overloaded)
-			r := s.result(25, 65)
-			require.Zero(t, r.overloaded+r.failed)
 		})
 	}
 }
 
-func TestProbationsCostALongOverloadLittle(t *testing.T) {
-	for name, c := range map[string]struct{ offered, closedBy, failedMax int }{
-		"twice the capacity":    {offered: 20},
-		"just above it":         {offered: 11, failedMax: 50},
-		"too many closed loops": {closedBy: 100, failedMax: 200},
+func TestALongOverloadWastesLittle(t *testing.T) {
+	for name, c := range map[string]struct {
+		callers        []loadCaller // they take turns
+		donePercentMin int          // of the capacity
+	}{
+		"stated":          {[]loadCaller{states(5)}, 90},
+		"hang up":         {[]loadCaller{hangsUp(5)}, 90},
+		"no timeout":      {[]loadCaller{hangsUp(10)}, 90},
+		"mixed timeouts":  {[]loadCaller{hangsUp(4), states(5), hangsUp(8)}, 85},
+		"older followers": {[]loadCaller{{ticks: 5 * ticksPerSecond, hidden: true}}, 50},
 	} {
-		t.Run(name, func(t *testing.T) {
-			s := newLoadScenario(t, 10, 0)
-			s.closedBy, s.closedPatience = c.closedBy, 5
-			s.offer(c.offered, 240)
-			r := s.result(40, 240)
-			require.GreaterOrEqual(t, r.done, 200*10*90/100)
-			require.LessOrEqual(t, r.failed, c.failedMax)
+		forEachBottleneck(t, name, func(t *testing.T, s *loadScenario, capacity int) {
+			for second := range 80 {
+				s.offered = c.callers[second%len(c.callers)]
+				s.offer(2*capacity, 1)
+			}
+			r := s.result(25, 75)
+			require.GreaterOrEqual(t, r.done, 50*capacity*c.donePercentMin/100)
 			require.LessOrEqual(t, r.keepAliveTicksMax, 3*ticksPerSecond)
+		})
+	}
+}
+
+func TestAnImpatientCallerCostsAPatientOneNoWrite(t *testing.T) {
+	for name, impatient := range map[string]loadCaller{
+		"states 0.8 s": states(.8), "hangs up at 0.8 s": hangsUp(.8), "states 5 s": states(5), "hangs up at 5 s": hangsUp(5),
+	} {
+		forEachBottleneck(t, name, func(t *testing.T, s *loadScenario, capacity int) {
+			s.closedBy, s.offered = 4*capacity, impatient
+			for range 50 {
+				s.sendPut(10, patientCaller)
+				s.offer(capacity/2, 1)
+			}
+			r := s.result(0, 100)
+			require.Zero(t, r.patientFailed)
+			require.Greater(t, r.done, 50*capacity*3/4)
+		})
+	}
+}
+
+// A closed loop always has late writes, and its callers retry as soon as they fail.
+func TestNoWriteFailsFromTenSecondsAfterAnOverload(t *testing.T) {
+	for name, c := range map[string]struct{ overload, closed loadCaller }{
+		"stated":               {states(5), patientCaller},
+		"hang up":              {hangsUp(5), patientCaller},
+		"no timeout":           {hangsUp(10), patientCaller},
+		"equal stated timeout": {states(5), states(5)},
+		"equal hang-up":        {hangsUp(5), hangsUp(5)},
+	} {
+		forEachBottleneck(t, name, func(t *testing.T, s *loadScenario, capacity int) {
+			s.closedBy, s.closed, s.offered = 7*capacity/2, c.closed, c.overload
+			s.offer(2*capacity, 25)
+			require.True(t, s.nodes[1].node.Status().Overloaded)
+			s.offer(0, 35)
+			require.False(t, s.nodes[1].node.Status().Overloaded)
+			r := s.result(35, 60)
+			require.Zero(t, r.overloaded+r.failed+r.patientFailed)
+		})
+	}
+}
+
+func TestSmallWritesSucceedDuringAnOverload(t *testing.T) {
+	for name, caller := range map[string]loadCaller{"stated": states(5), "no timeout": hangsUp(10)} {
+		forEachBottleneck(t, name, func(t *testing.T, s *loadScenario, capacity int) {
+			s.offered = caller
+			for range 60 {
+				s.sendPut(10, patientCaller)
+				s.offer(2*capacity, 1)
+			}
+			require.Zero(t, s.result(0, 80).patientFailed)
 		})
 	}
 }
 
 func TestWritesThatWouldSucceedAreNotRefused(t *testing.T) {
 	for name, load := range map[string]func(*loadScenario){
-		"burst":       func(s *loadScenario) { s.sendPuts(150, loadValueBytes, 20) },
-		"long burst":  func(s *loadScenario) { s.sendPuts(300, loadValueBytes, 10) },
+		"burst":       func(s *loadScenario) { s.sendPuts(150, loadValueBytes, patientCaller) },
+		"long burst":  func(s *loadScenario) { s.sendPuts(300, loadValueBytes, states(10)) },
 		"closed loop": func(s *loadScenario) { s.closedBy = 100; s.offer(0, 30) },
-		"impatient callers next to an import": func(s *loadScenario) {
-			s.closedBy = 120
-			for range 30 {
-				s.sendPuts(15, 100, 2)
-				s.sendPuts(1, loadValueBytes, 2)
-				s.offer(0, 1)
-			}
-		},
 		"pauses": func(s *loadScenario) {
 			for range 3 {
 				s.paused = true
@@ -239,34 +324,31 @@ func TestWritesThatWouldSucceedAreNotRefused(t *testing.T) {
 			}
 		},
 	} {
-		for bottleneck, c := range map[string][2]int{"link": {10, 0}, "disk": {0, 16}} {
+		for bottleneck, b := range loadBottlenecks {
 			t.Run(name+"/"+bottleneck, func(t *testing.T) {
-				s := newLoadScenario(t, c[0], c[1])
+				s := newLoadScenario(t, b.linkValues, b.syncTicks)
 				load(s)
 				r := s.result(0, 100)
-				require.Zero(t, r.overloaded)
+				require.Zero(t, r.overloaded+r.patientFailed)
 				require.Greater(t, r.done, 80)
 			})
 		}
 	}
 }
 
-func TestOverloadIsRefusedThoughNoCancellationArrives(t *testing.T) {
-	for name, queuedValues := range map[string]int{"writes expire": 1000, "the queue is full": 70} {
-		t.Run(name, func(t *testing.T) {
-			s := newLoadScenario(t, 10, 0)
-			s.hidesCancellations = true
-			config := &s.nodes[1].node.config
-			config.RequestTicks, config.PendingBytesMax = 10*ticksPerSecond, queuedValues*loadValueBytes
-			s.offer(20, 30)
-			s.writes = nil
-			s.offer(20, 10)
-			require.Greater(t, s.result(0, 100).done, 90)
-			for _, w := range s.writes {
-				require.Less(t, w.ended-w.began, 3*ticksPerSecond)
-			}
-		})
-	}
+func TestAFullAndSlowQueueCountsAsOverloaded(t *testing.T) {
+	s := newLoadScenario(t, 10, 0)
+	s.offered.stated, s.offered.hidden = false, true
+	s.nodes[1].node.config.PendingBytesMax = 70 * loadValueBytes
+	s.offer(20, 60)
+	require.Greater(t, s.result(30, 60).done, 30*10/2)
+}
+
+func TestAHungDiskThatTheQuorumDoesNotNeedLeavesBatchesSmall(t *testing.T) {
+	s := newLoadScenario(t, 4, 0)
+	s.nodes[3].crashed, s.hangs[3], s.closedBy = false, true, 20
+	s.offer(0, 10)
+	require.InDelta(t, 2*loadValueBytes, s.nodes[1].node.proposals.batchLimit.bytes, loadValueBytes)
 }
 
 func TestASlowDiskKeepsItsLargeBatches(t *testing.T) {
@@ -293,45 +375,71 @@ func TestABatchIsInFlightAfterItsCallersHaveGone(t *testing.T) {
 	s := newLoadScenario(t, 0, 0)
 	s.paused = true
 	for range 5 {
-		s.sendPuts(1, 1, 1)
+		s.sendPut(1, hangsUp(1))
 		s.result(0, 0)
 	}
 	for i, want := range []Outcome{Unknown, Unknown, Refused, Refused, Refused} {
 		require.Equal(t, want, s.writes[i].reply.Outcome, "write %d", i)
 	}
 	s.paused = false
-	s.sendPuts(1, 1, 1)
+	s.sendPut(1, hangsUp(1))
 	require.Equal(t, 1, s.result(0, 100).done)
 }
 
-func TestAKeepAliveThatOvertakesIsNotBackdated(t *testing.T) {
-	const ttlSeconds = 10
+func TestARenewalOvertakesAndIsNotBackdated(t *testing.T) {
+	const ttlSeconds = 6
+	refresh := kv.Command{Kind: kv.Put, Key: []byte("service"), KeyTTLMillis: 1000 * ttlSeconds}
+	for name, c := range map[string]struct{ first, renewal kv.Command }{
+		"keep-alive": {
+			kv.Command{Kind: kv.GrantLease, Lease: 1, TTLMillis: 1000 * ttlSeconds}, kv.Command{Kind: kv.KeepAlive, Lease: 1},
+		},
+		"put with a TTL": {refresh, refresh},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newLoadScenario(t, 10, 0)
+			s.send(&c.first, patientCaller)
+			for range 100 { // these have a TTL too, but are not small
+				value := make([]byte, loadValueBytes)
+				s.send(&kv.Command{Kind: kv.Put, Key: []byte("k"), Value: value, KeyTTLMillis: 1}, patientCaller)
+			}
+			s.offer(0, 4)
+			renewal := s.send(&c.renewal, patientCaller)
+			s.offer(0, 2)
+			require.Equal(t, Done, renewal.reply.Outcome)
+			for s.nodes[1].node.machine.LeaseCount() > 0 {
+				s.advance()
+			}
+			require.GreaterOrEqual(t, s.tick-renewal.began, ttlSeconds*ticksPerSecond)
+		})
+	}
+}
+
+func TestWritesThatPassARetryDoNotExpireItsRequestKey(t *testing.T) {
 	s := newLoadScenario(t, 10, 0)
-	s.send(&kv.Command{Kind: kv.GrantLease, Lease: 1, TTLMillis: 1000 * ttlSeconds}, 20)
-	s.sendPuts(100, loadValueBytes, 20)
-	for range 5 * ticksPerSecond {
-		s.advance()
-	}
-	keepAlive := s.send(&kv.Command{Kind: kv.KeepAlive, Lease: 1}, 20)
-	for s.nodes[1].node.machine.LeaseCount() > 0 {
-		s.advance()
-	}
-	require.Less(t, keepAlive.ended-keepAlive.began, 2*ticksPerSecond)
-	require.GreaterOrEqual(t, s.tick-keepAlive.began, ttlSeconds*ticksPerSecond)
+	write := kv.Command{Kind: kv.Put, Key: []byte("once"), RequestKey: []byte("r")}
+	first := s.send(&write, patientCaller)
+	s.offer(0, int(kv.DefaultLimits().RequestKeyMillis/1000)-2)
+	s.sendPuts(80, loadValueBytes, patientCaller)
+	retry := s.send(&write, patientCaller)
+	s.offer(0, 12) // with keep-alives, which overtake
+	require.Zero(t, s.nodes[1].node.machine.RequestKeys())
+	require.True(t, retry.reply.Result.Replayed)
+	require.Equal(t, first.reply.Result.Revision, retry.reply.Result.Revision)
 }
 
 func TestKeepAlivesLeaveRoomForOtherWrites(t *testing.T) {
+	const most = overload.OvertakingMax
 	n := soloNode(t)
 	queue := func(id uint64, c *kv.Command) {
 		n.proposals.queue = append(n.proposals.queue, queuedProposal{id: id, command: c, cost: c.Cost()})
 	}
 	queue(0, &kv.Command{Kind: kv.Put, Key: []byte("k")})
-	for id := uint64(1); id <= 3*overtakingMax; id++ {
+	for id := uint64(1); id <= 3*most; id++ {
 		queue(id, &kv.Command{Kind: kv.KeepAlive, Lease: id})
 	}
-	n.prioritizeKeepAlives()
-	require.Greater(t, n.nextEntry(n.proposals.queue).commands, overtakingMax)
-	require.Zero(t, n.proposals.queue[overtakingMax].id)
-	require.EqualValues(t, overtakingMax, n.proposals.queue[overtakingMax-1].id)
-	require.EqualValues(t, overtakingMax+1, n.proposals.queue[overtakingMax+1].id)
+	n.arrangeQueue()
+	require.Greater(t, n.nextEntry(n.proposals.queue).commands, most)
+	require.Zero(t, n.proposals.queue[most].id)
+	require.EqualValues(t, most, n.proposals.queue[most-1].id)
+	require.EqualValues(t, most+1, n.proposals.queue[most+1].id)
 }

@@ -22,6 +22,7 @@ type queuedProposal struct {
 	growth   int64
 	deadline uint64 // in ticks
 	arrived  int64  // clock.now on arrival
+	timeout  int64  // in nanoseconds from its arrival
 }
 
 // pendingProposal is a command that this node has put into a log entry since it started, and that
@@ -30,9 +31,10 @@ type pendingProposal struct {
 	id uint64
 	// growth is the most bytes that the command can add to the stored data; see maxGrowth.
 	growth   int64
-	bytes    int // encoded size
 	answered bool
 	deadline uint64 // in ticks
+	// arrived and timeout are those of queuedProposal, and waited is its time in the queue.
+	arrived, timeout, waited int64
 }
 
 // proposedBatch identifies the commands of one log entry that this node has proposed since it
@@ -52,7 +54,7 @@ type inflightBatch struct {
 // proposalQueue holds write requests from their arrival to their reply.
 //
 // Invariants: pending[i] has the sequence number next-len(pending)+i; batches are ordered by
-// sequence number and by term; queue is in the order of arrival, except that keep-alives overtake.
+// sequence number and by term; queue is in the order of arrival, except as arrangeQueue says.
 type proposalQueue struct {
 	queue       []queuedProposal
 	queuedBytes int // memory of the commands in queue
@@ -64,8 +66,8 @@ type proposalQueue struct {
 	inflight   []inflightBatch
 	policy     batchPolicy
 	batchLimit batchLimit
-	overload   overload.Detector // needs no reset for a new term: it ends by itself
-	open       int               // number of pending proposals without a reply
+	overload   overload.Triage // needs no reset for a new term: it ends by itself
+	open       int             // number of pending proposals without a reply
 	// growth is the most bytes that all queued and pending commands can add to the stored data.
 	growth         int64
 	confChangeTerm uint64 // term in which a membership change is pending, or 0
@@ -82,18 +84,23 @@ type proposalQueue struct {
 	largeDelete      proposedBatch // the pending entry that ends in a large delete, or zero
 	// canceled holds the ids of the requests that were canceled in this Step.
 	canceled []uint64
-	commands []*kv.Command // scratch space for encodeEntry
-	encoded  []byte        // buffer for one proposal's entries, which raft copies
+	commands []*kv.Command    // scratch space for encodeEntry
+	writes   []overload.Write // scratch space for queuedWrites
+	encoded  []byte           // buffer for one proposal's entries, which raft copies
 }
 
-// onPropose queues a command, or refuses it.
-func (n *Node) onPropose(id uint64, c *kv.Command) {
+// onPropose queues a command, or refuses it. deadline is Event.Deadline.
+func (n *Node) onPropose(id uint64, c *kv.Command, deadline int64) {
 	q := queuedProposal{id: id, command: c, bytes: c.Size(), cost: c.Cost()}
 	q.growth, q.deadline, q.arrived = maxGrowth(&q), n.deadline(), n.clock.now
+	q.timeout = n.requestNanos()
+	if deadline != 0 {
+		q.timeout = min(q.timeout, deadline-q.arrived)
+	}
 	if reason := n.admit(c, q.growth); reason != ReasonNone {
 		n.refuse(id, reason)
 		n.assertRefusal(c, q.growth, reason)
-		n.noteFullQueue(q.bytes)
+		n.noteFullQueue()
 		if reason == ReasonMembersBehind {
 			n.effects.Replies[len(n.effects.Replies)-1].Behind = n.outdatedMembers(c.BatchVersion())
 		}
@@ -198,6 +205,8 @@ func maxGrowth(q *queuedProposal) int64 {
 
 func (n *Node) deadline() uint64 { return n.clock.ticks + uint64(n.config.RequestTicks) }
 
+func (n *Node) requestNanos() int64 { return int64(n.config.RequestTicks) * n.config.TickNanos }
+
 // propose batches the queued commands into entries and proposes them together, unless too many
 // batches are in flight, or the commands wait for more (see batching.go). Commands that queue up
 // meanwhile form the next batch. It reports whether it proposed anything.
@@ -221,7 +230,7 @@ func (n *Node) propose() bool {
 	if n.waitForWrites() {
 		return false
 	}
-	n.prioritizeKeepAlives()
+	n.arrangeQueue()
 	if n.isLarge(&p.queue[0]) && n.applies.work > 0 && !waited {
 		p.deferLarge, n.effects.More = true, true
 		return false
@@ -275,7 +284,8 @@ type entrySize struct {
 }
 
 // nextEntry returns the number and the total size of the commands at the front of queue that fit
-// into one log entry. The first command always fits, and a large range delete ends the entry.
+// into one log entry. The first command always fits. A large range delete ends the entry, and so
+// does a retry that needs an early time; see batchTime.
 func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 	for e.commands < min(len(queue), n.config.EntryCommandsMax) && !e.largeDelete {
 		q := &queue[e.commands]
@@ -291,6 +301,9 @@ func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 		e = with
 		e.largeDelete = n.isLargeDelete(q.command)
 		e.work += int(n.machine.Work() - before)
+		if n.mayLoseRequestKey(q) {
+			break
+		}
 	}
 	return e
 }
@@ -313,7 +326,10 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raft
 	for i := range queue {
 		q := &queue[i]
 		commands = append(commands, q.command)
-		p.pending = append(p.pending, pendingProposal{id: q.id, growth: q.growth, bytes: q.bytes, deadline: q.deadline})
+		p.pending = append(p.pending, pendingProposal{
+			id: q.id, growth: q.growth, deadline: q.deadline,
+			arrived: q.arrived, timeout: q.timeout, waited: p.overload.Sent(n.clock.now, q.arrived),
+		})
 	}
 	p.next += uint64(len(queue))
 	p.open += len(queue)
@@ -381,10 +397,8 @@ func (n *Node) settle(i int, r Reply) {
 	p.answered = true
 	n.proposals.open--
 	n.proposals.growth -= p.growth
-	if r.Outcome == Done {
-		n.proposals.overload.Done(p.bytes)
-	} else if r.Outcome == Unknown {
-		n.proposals.overload.Abandoned(p.bytes)
+	if r.Reason == ReasonExpired {
+		n.proposals.overload.Abandoned(n.clock.now, p.waited, n.clock.now-p.arrived, p.timeout)
 	}
 	r.ID = p.id
 	n.reply(r)
@@ -397,7 +411,6 @@ func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*k
 	if sequence == p.largeDelete.first {
 		p.largeDelete = proposedBatch{}
 	}
-	p.overload.Done(0) // even if all callers have given up
 	if len(p.inflight) > 0 && p.inflight[0].last < sequence+uint64(len(results)) {
 		p.batchLimit.onApplied(&p.inflight[0], &n.config)
 		p.inflight = slices.Delete(p.inflight, 0, 1)
@@ -490,9 +503,6 @@ func (n *Node) dropQueued(reason Reason, drop func(*queuedProposal) bool) {
 		}
 		p.queuedBytes -= q.memory()
 		p.growth -= q.growth
-		if reason == ReasonExpired || reason == ReasonCanceled {
-			p.overload.Abandoned(q.bytes)
-		}
 		n.refuse(q.id, reason)
 	}
 	clear(p.queue[len(kept):])
@@ -500,7 +510,7 @@ func (n *Node) dropQueued(reason Reason, drop func(*queuedProposal) bool) {
 }
 
 // expireProposals replies to the proposals whose deadline has passed. They are not sorted by
-// deadline, because keep-alives and membership changes overtake the queue.
+// deadline, because arrangeQueue reorders them, and membership changes overtake the queue.
 func (n *Node) expireProposals() {
 	p := &n.proposals
 	n.dropQueued(ReasonExpired, func(q *queuedProposal) bool { return q.deadline <= n.clock.ticks })

@@ -68,7 +68,7 @@ func TestAnUpgradeLooksAgainAtTheMembers(t *testing.T) {
 	node := soloNode(t)
 	queue := func(id uint64) {
 		node.effects = Effects{}
-		node.onPropose(id, aTxn())
+		node.onPropose(id, aTxn(), 0)
 		require.Empty(t, node.effects.Replies)
 	}
 	queue(1)

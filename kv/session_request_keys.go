@@ -82,6 +82,16 @@ func (t *requestKeys) digest(d *digest) {
 	}
 }
 
+// RequestKeyExpiry returns the log time at which a request key expires. For a key that is not
+// stored, it returns the earliest time at which the key can expire if a later entry stores it. Only
+// the goroutine that applies entries may call it.
+func (m *Machine) RequestKeyExpiry(key []byte) uint64 {
+	if known := m.requests.find(key); known != nil {
+		return known.millis + m.limits.RequestKeyMillis
+	}
+	return m.logMillis + m.limits.RequestKeyMillis
+}
+
 // writeWithRequestKey applies a write unless its request key (idempotency key) is already stored.
 // For a retry it returns the stored result. hash is the hash of c.Key.
 func (m *Machine) writeWithRequestKey(c *Command, hash uint64) Result {

@@ -15,6 +15,8 @@ import (
 var (
 	probeForwardUnsent = newProbe("forwarded request withdrawn unsent",
 		"a request's deadline passed before it left the follower")
+	probeForwardCanceled = newProbe("cancellation forwarded",
+		"a follower reported to the leader that a request's caller had left")
 	probeForwardBroken = newProbe("connection broke under forwarded requests",
 		"a follower could not learn the outcome of what it had sent")
 	probeForwardOverloaded = newProbe("forwarded request over a limit",
@@ -45,11 +47,12 @@ type pipe struct {
 
 // forwardedRequest is a request that a follower has forwarded to the leader.
 type forwardedRequest struct {
-	conn    *forwardConn
-	id      uint64
-	origin  *request
-	arrived bool
-	reply   cluster.Reply // as the leader gave it
+	conn     *forwardConn
+	id       uint64
+	origin   *request
+	admitted *request // at the leader, or nil
+	arrived  bool
+	reply    cluster.Reply // as the leader gave it
 }
 
 // The timing of a connection, in nanoseconds: how long a queued request may wait for the writing
@@ -97,9 +100,13 @@ func (p *process) Forward(f *replica.Forward) {
 		c.checkUnsent(refusal.ID)
 		p.takeReplies(refusal)
 	}
-	if !c.sending {
+	c.wakeSender()
+}
+
+func (c *forwardConn) wakeSender() {
+	if w := c.from.w; !c.sending {
 		c.sending = true
-		p.w.after(p.w.network.links[p.number][q.number].Between(0, forwardQueueTimeMax), onForwardSend, 0, 0, c)
+		w.after(w.network.links[c.from.number][c.to.number].Between(0, forwardQueueTimeMax), onForwardSend, 0, 0, c)
 	}
 }
 
@@ -111,7 +118,7 @@ func (p *process) openForwardConn(q *process) {
 	if !p.canForwardTo(q) || !p.connect(q) {
 		return
 	}
-	l.calls.Connect(peering.Features{Traces: true})
+	l.calls.Connect(peering.Features{Traces: true, Cancellations: !q.runsOlderRelease()})
 	l.forward = &forwardConn{
 		from: p, to: q, fromID: p.id, toIncarnation: q.incarnation, answers: peering.NewAnswerQueue(q.knobs()),
 		packetBytes: q.knobs().ForwardPacketBytes.Or(peering.PacketBytesTarget),
@@ -123,10 +130,12 @@ func (p *process) openForwardConn(q *process) {
 // Withdraw cancels a forwarded request, and reports to the replica whether it was still unsent.
 func (p *process) Withdraw(w replica.Withdrawal) {
 	l := &p.links[p.w.numberOf(w.To)-1]
-	unsent := l.calls.Withdraw(w.ID)
+	unsent := l.calls.Withdraw(w.ID, p.clock.now(p.w.now))
 	if unsent {
 		p.w.probe(probeForwardUnsent)
 		l.forward.checkUnsent(w.ID)
+	} else if l.forward != nil {
+		l.forward.wakeSender()
 	}
 	p.inbox.Withdrawn(w, unsent)
 	p.wake(0)
@@ -141,8 +150,8 @@ func onForwardSend(w *World, ev *event) {
 		w.reschedule(ev, retransmitEvery)
 	default:
 		c.sending = false
-		calls := &c.from.links[c.to.number-1].calls
-		for packet, n := calls.Take(nil); n > 0; packet, n = calls.Take(nil) {
+		calls, now := &c.from.links[c.to.number-1].calls, c.from.clock.now(w.now)
+		for packet, n := calls.Take(nil, now); n > 0; packet, n = calls.Take(nil, now) {
 			w.at(c.calls.write(c.from, c.to, packet), onCallsArrival, 0, 0, c)
 			if wait := c.calls.lastArrival - w.now - socketBufferTime; w.plan.Network.Connections && wait > 0 {
 				c.sending = true
@@ -194,7 +203,7 @@ func onCallsArrival(w *World, ev *event) {
 	if !ok || !c.to.isAlive() || c.to.incarnation != c.toIncarnation {
 		return
 	}
-	calls, err := peering.DecodeCalls(c.fromID, packet)
+	calls, canceled, err := peering.DecodeCalls(c.fromID, packet)
 	if err != nil {
 		w.fail("codec", "a request that n%d forwards does not decode: %v", c.from.number, err)
 		return
@@ -203,6 +212,13 @@ func onCallsArrival(w *World, ev *event) {
 		if !c.checkArrival(&calls[i]) || !c.to.checkCallReadable(c.from, &calls[i]) {
 			c.close()
 			return
+		}
+	}
+	for _, id := range canceled {
+		if h := c.requests[id]; h != nil && h.admitted != nil {
+			w.probe(probeForwardCanceled)
+			c.to.inbox.Cancel(h.admitted)
+			c.to.wake(0)
 		}
 	}
 	admitted := c.answers.Admit(calls)
@@ -225,7 +241,7 @@ func (p *process) acceptForwarded(h *forwardedRequest, call *peering.Call) {
 	if q.Command != nil {
 		r.command = *q.Command
 	}
-	q.Owner = r
+	q.Owner, h.admitted = r, r
 	p.admit(r, q)
 }
 

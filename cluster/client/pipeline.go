@@ -76,6 +76,9 @@ func (s *stream) submit(ctx context.Context, req *call, o *operation) submitResu
 	req.contextWatched = s.watchContext(ctx)
 	s.pending.add(req)
 	m := s.messageFor(size)
+	if o.kind == operationPut || o.kind == operationDelete {
+		o.timeoutMillis = m.timeoutMillis(req.op.Deadline)
+	}
 	before := len(*m.bytes)
 	*m.bytes = o.appendTo(*m.bytes, req.id)
 	m.operations++
@@ -134,7 +137,9 @@ func (s *stream) messageFor(size int) *message {
 		return &s.queue[n-1]
 	}
 	s.count++
-	s.queue = append(s.queue, message{number: s.count, bytes: messageBuffers.Get().(*[]byte)})
+	s.queue = append(s.queue, message{
+		number: s.count, bytes: messageBuffers.Get().(*[]byte), began: s.node.client.now(),
+	})
 	return &s.queue[len(s.queue)-1]
 }
 
@@ -192,6 +197,7 @@ func (s *stream) sendQueued(wire grpc.ClientStream) bool {
 		if failed || !s.markHanded(queue[i].number) {
 			return false
 		}
+		queue[i].finish(s.node.client.now())
 		// The error of SendMsg is dropped, because gRPC returns the stream's status only from
 		// RecvMsg. stream.receive gets it there and fails the stream.
 		if wire.SendMsg(&queue[i]) != nil {

@@ -24,6 +24,7 @@ type operation struct {
 	nonce                           []byte
 	lease                           uint64
 	ttlMillis                       uint64 // for a put through TTL.Put; never pipelined
+	timeoutMillis                   uint64 // set by stream.submit
 }
 
 // operationOverheadMax bounds the bytes of an encoded operation apart from its key and value.
@@ -35,6 +36,7 @@ func (o *operation) size(id uint64) int {
 	n += protofield.SizeVarint(5, uint64(o.condition)) + protofield.SizeVarint(6, o.conditionRevision)
 	n += protofield.SizeVarint(7, o.session) + protofield.SizeVarint(8, o.sequence)
 	n += protofield.SizeVarint(9, o.acknowledged) + protofield.SizeBytes(10, len(o.nonce))
+	n += protofield.SizeVarint(13, o.timeoutMillis)
 	return n + protofield.SizeVarint(11, uint64(o.consistency)) + protofield.SizeVarint(12, o.lease)
 }
 
@@ -52,7 +54,8 @@ func (o *operation) appendTo(b []byte, id uint64) []byte {
 	b = protofield.AppendVarint(b, 9, o.acknowledged)
 	b = protofield.AppendBytes(b, 10, o.nonce)
 	b = protofield.AppendVarint(b, 11, uint64(o.consistency))
-	return protofield.AppendVarint(b, 12, o.lease)
+	b = protofield.AppendVarint(b, 12, o.lease)
+	return protofield.AppendVarint(b, 13, o.timeoutMillis)
 }
 
 // leaderHint has the fields of kvpb.LeaderHint that the client uses.

@@ -3,7 +3,9 @@ package client
 import (
 	"slices"
 	"sync"
+	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/protofield"
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
@@ -26,11 +28,23 @@ type message struct {
 	number     uint64 // position in the stream, from 1
 	bytes      *[]byte
 	operations int
+	began      int64 // when its operations' timeouts begin, a time of Client.now
 }
 
 // fits reports whether another operation of n bytes fits into the message.
 func (m *message) fits(n int) bool {
 	return m.operations < messageOperationsMax && (m.operations == 0 || len(*m.bytes)+n <= messageBytesMax)
+}
+
+// timeoutMillis returns the timeout of an operation with that deadline. It is rounded up, so that
+// the node does not give up before the caller.
+func (m *message) timeoutMillis(deadline int64) uint64 {
+	return uint64(max(deadline-m.began, 0)/int64(time.Millisecond)) + 1
+}
+
+// finish adds for how long the message has waited, which is seconds if the stream is full.
+func (m *message) finish(now int64) {
+	*m.bytes = protofield.AppendVarint(*m.bytes, 2, uint64((now-m.began)/int64(time.Millisecond)))
 }
 
 // cancelOperation overwrites the tag of the operation at offset with that of a reserved field, so

@@ -129,6 +129,7 @@ func (p transportHandler) Forwarded(_ uint64, calls []transport.Call, answers *t
 		f.request = server.Request{Kind: server.Write, Command: *c.Command, DeadlineNanos: r.Deadline,
 			NoForward: r.Stays, Done: forwardedDone, Caller: f,
 			Trace: p.tracer.Forwarded(c.Trace.Parent, c.Trace.State)}
+		answers.OnCancel(c.ID, func() { p.Cancel(&f.request) })
 		requests = append(requests, &f.request)
 	}
 	p.queue.submit(requests)

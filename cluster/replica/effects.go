@@ -21,7 +21,8 @@ type Effects struct {
 }
 
 // Withdrawal cancels a Forward whose deadline has passed. The driver drops the Forward if it has
-// not been sent yet, and reports the result to Inbox.Withdrawn.
+// not been sent yet, and reports the result to Inbox.Withdrawn. Otherwise it may pass the
+// cancellation on to the leader's Inbox.Cancel.
 type Withdrawal struct{ To, ID uint64 }
 
 // Driver performs the I/O that Effects call for. No method may block on a disk, a socket or a

@@ -48,6 +48,10 @@ type Replica struct {
 	snapshots   snapshotSender
 	backups     []uint64 // requests that wait for the machine to be frozen
 
+	// slowWrites has the ids of the writes that a resend may join; see resend.go. It is never
+	// iterated.
+	slowWrites map[sessionWrite]uint64
+
 	// checkKeepAlives is set while a keep-alive request may be waiting for a leader that has
 	// failed. The next tick then runs abortStrandedKeepAlives.
 	checkKeepAlives bool
@@ -97,6 +101,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 		}
 		r.tickedAt = now
 		r.queueEvent(tick)
+		r.indexSlowWrites()
 	}
 	for _, e := range r.snapshots.dueFailures(now) {
 		r.queueEvent(e)
@@ -115,7 +120,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 		}
 		r.queueEvent(*e)
 	}
-	r.requests.cancelWrites(b.canceledWrites) // before their owners' next requests are accepted
+	r.requests.cancelWrites(b.canceledWrites, now) // before their owners' next requests are accepted
 	for i := range b.Requests {
 		r.accept(&b.Requests[i])
 	}
@@ -152,7 +157,7 @@ func (r *Replica) queueEvent(e cluster.Event) {
 // accept registers and dispatches a new request, or refuses it if it is invalid or its deadline has
 // passed.
 func (r *Replica) accept(q *Request) {
-	e := openRequest{Request: *q, began: r.now}
+	e := openRequest{Request: *q, began: r.now, statedDeadline: q.Deadline}
 	switch reason := q.check(); {
 	case reason != cluster.ReasonNone:
 		r.finish(&e, cluster.Reply{Outcome: cluster.Refused, Reason: reason})
@@ -160,7 +165,9 @@ func (r *Replica) accept(q *Request) {
 		r.finish(&e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonCanceled})
 	default:
 		id := r.requests.add(e)
-		r.dispatch(id, r.requests.get(id))
+		if open := r.requests.get(id); !r.join(id, open) {
+			r.dispatch(id, open)
+		}
 	}
 }
 
@@ -172,6 +179,8 @@ func (r *Replica) expireRequest(id uint64) {
 	switch {
 	case e.waiting:
 		r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
+	case e.joined: // its original may still take effect
+		r.respond(id, e, cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonExpired, Leader: r.role.Leader})
 	case e.Kind == Backup:
 		r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonCanceled})
 	case e.forwarded:
@@ -242,6 +251,7 @@ func (r *Replica) onRole(role cluster.Role) {
 	case before.Leader != 0:
 		r.leaderlessSince = r.now
 	}
+	r.releaseResends()
 }
 
 // onReply handles a reply from this node, or from the node to which the request was forwarded.
@@ -254,6 +264,7 @@ func (r *Replica) onReply(reply *cluster.Reply) {
 		// The node that did not answer in time may no longer lead, and the client would go there.
 		reply.Leader = r.role.Leader
 	}
+	r.settleResends(e, *reply)
 	if !r.retry(reply, e) {
 		r.respond(reply.ID, e, *reply)
 	}

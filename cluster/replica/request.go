@@ -91,7 +91,7 @@ func (r *Request) event(id uint64) cluster.Event {
 	case Transfer, HandOver:
 		return cluster.Event{Kind: cluster.EventTransfer, ID: id, Peer: r.Peer}
 	}
-	return cluster.Event{Kind: cluster.EventPropose, ID: id, Command: r.Command}
+	return cluster.Event{Kind: cluster.EventPropose, ID: id, Command: r.Command, Deadline: r.Deadline}
 }
 
 // work returns the node's effort to accept the request, in the unit of kv.Machine.Work.

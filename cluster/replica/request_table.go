@@ -19,6 +19,10 @@ type openRequest struct {
 	dispatchRole cluster.Role // this node's role when the request was last dispatched
 	refusal      refusal
 	began        int64
+	// statedDeadline is Deadline as it was before cancelWrites shortened it.
+	statedDeadline int64
+	joined         bool     // it is a resend that waits for its original; see resend.go
+	resends        []uint64 // the requests that have joined it
 }
 
 // requestTable holds the open requests under ids that are not reused: the low 32 bits of an id are
@@ -56,8 +60,11 @@ func (t *requestTable) add(e openRequest) (id uint64) {
 	if e.Deadline != 0 && (t.earliest == 0 || e.Deadline < t.earliest) {
 		t.earliest = e.Deadline
 	}
-	return uint64(e.generation)<<32 | uint64(i)
+	return t.id(i)
 }
+
+// id returns the id of the request in slot i.
+func (t *requestTable) id(i uint32) uint64 { return uint64(t.at(i).generation)<<32 | uint64(i) }
 
 // get returns the request with the given id, or nil if it was released.
 func (t *requestTable) get(id uint64) *openRequest {
@@ -90,7 +97,7 @@ func (t *requestTable) expired(now int64) []uint64 {
 			continue
 		}
 		if e.Deadline <= now {
-			t.expiredIDs = append(t.expiredIDs, uint64(e.generation)<<32|uint64(i))
+			t.expiredIDs = append(t.expiredIDs, t.id(i))
 		} else if t.earliest == 0 || e.Deadline < t.earliest {
 			t.earliest = e.Deadline
 		}
@@ -100,11 +107,17 @@ func (t *requestTable) expired(now int64) []uint64 {
 
 // cancelWrites shortens the deadlines of the writes of these owners. A write keeps its first
 // overload.WaitNanos, since some clients close their connection without waiting for the result.
-func (t *requestTable) cancelWrites(owners map[any]bool) {
+func (t *requestTable) cancelWrites(owners map[any]bool, now int64) {
 	for i := uint32(0); i < t.length && len(owners) > 0; i++ {
 		e := t.at(i)
+		if e.Kind != Write || !owners[e.Owner] || len(e.resends) > 0 {
+			continue
+		}
 		deadline := e.began + overload.WaitNanos
-		if e.Kind != Write || !owners[e.Owner] || (e.Deadline != 0 && e.Deadline <= deadline) {
+		if e.isInSession() {
+			deadline = max(deadline, now+resendNanos)
+		}
+		if e.Deadline != 0 && e.Deadline <= deadline {
 			continue
 		}
 		e.Deadline = deadline
@@ -117,8 +130,8 @@ func (t *requestTable) cancelWrites(owners map[any]bool) {
 // all returns the ids of all open requests, in a deterministic order.
 func (t *requestTable) all() (ids []uint64) {
 	for i := range t.length {
-		if e := t.at(i); e.used {
-			ids = append(ids, uint64(e.generation)<<32|uint64(i))
+		if t.at(i).used {
+			ids = append(ids, t.id(i))
 		}
 	}
 	return ids

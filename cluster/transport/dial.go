@@ -35,7 +35,7 @@ func (t *Transport) Meet(ctx context.Context, node uint64, address string) (Hell
 type connection struct {
 	stream
 	io.Closer
-	traces   bool // the peer understands peering.FrameTrace
+	features peering.Features
 	protocol Protocol
 }
 
@@ -44,9 +44,9 @@ type connection struct {
 func (t *Transport) connect(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
 	var declined error
 	if t.direct {
-		s, err := t.dialDirect(ctx, node, address, k)
+		direct, err := t.dialDirect(ctx, node, address, k)
 		if !errors.Is(err, errOnlyGRPC) {
-			return connection{s, s, true, Direct}, err
+			return direct, err
 		}
 		declined = err
 	}
@@ -56,10 +56,10 @@ func (t *Transport) connect(ctx context.Context, node uint64, address string, k 
 	}
 	// Silence counts as a refusal only now. If the peer crashes again, the fallback ends too.
 	for offers := 0; declined == errNoAnswer && offers < offersMax; offers++ {
-		s, err := t.dialDirect(ctx, node, address, k)
+		direct, err := t.dialDirect(ctx, node, address, k)
 		if !errors.Is(err, errOnlyGRPC) {
 			fallback.Close()
-			return connection{s, s, true, Direct}, err
+			return direct, err
 		}
 		declined = err
 	}
@@ -68,7 +68,7 @@ func (t *Transport) connect(ctx context.Context, node uint64, address string, k 
 
 // connectGRPC dials a link with gRPC.
 func (t *Transport) connectGRPC(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
-	conn, s, _, err := t.dialGRPC(ctx, node, address, k)
+	conn, s, theirs, err := t.dialGRPC(ctx, node, address, k)
 	if err != nil {
 		return connection{}, err
 	}
@@ -77,7 +77,10 @@ func (t *Transport) connectGRPC(ctx context.Context, node uint64, address string
 		conn.Close()
 		return connection{}, err
 	}
-	return connection{s, conn, len(announced.Get(acceptsTracesHeader)) > 0, GRPC}, nil
+	features := peering.Features{
+		Traces: len(announced.Get(acceptsTracesHeader)) > 0, Cancellations: theirs.AcceptsCancellations(),
+	}
+	return connection{s, conn, features, GRPC}, nil
 }
 
 // dialGRPC connects with gRPC, opens a stream of kind k, and performs the handshake. The caller

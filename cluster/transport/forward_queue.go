@@ -2,6 +2,7 @@ package transport
 
 import (
 	"sync"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
@@ -14,7 +15,7 @@ import (
 func (t *Transport) Forward(to uint64, c *Call) {
 	reason := cluster.ReasonNoLeader
 	if p := t.peer(to); p != nil {
-		if reason = p.forward.queue.(*forwardQueue).push(c, int64(t.now())); reason == cluster.ReasonNone {
+		if reason = p.forward.queue.(*forwardQueue).push(c); reason == cluster.ReasonNone {
 			return
 		}
 		p.counters[Forward].dropped.Add(1)
@@ -22,16 +23,24 @@ func (t *Transport) Forward(to uint64, c *Call) {
 	t.handler.Answered([]cluster.Reply{{ID: c.ID, Outcome: cluster.Refused, Reason: reason}})
 }
 
-// Withdraw cancels the call with the given id that was forwarded to the node to, if it has not been
-// sent yet. If Withdraw returns true, the call certainly has no effect and gets no reply.
+// Withdraw cancels the call with the given id that was forwarded to the node to. If Withdraw
+// returns true, the call was not sent yet, so it certainly has no effect and gets no reply.
 func (t *Transport) Withdraw(to, id uint64) bool {
 	p := t.peer(to)
 	return p != nil && p.forward.queue.(*forwardQueue).withdraw(id)
 }
 
+// Overloaded reports whether writes for the node to are held or refused, because they arrive faster
+// than the forward link carries them.
+func (t *Transport) Overloaded(to uint64) bool {
+	p := t.peer(to)
+	return p != nil && p.forward.queue.(*forwardQueue).isOverloaded()
+}
+
 // forwardQueue is the sendQueue of the forward link: a peering.ForwardQueue for concurrent use.
 type forwardQueue struct {
 	answered func([]cluster.Reply)
+	now      func() time.Duration
 	signal   chan struct{}
 
 	mu      sync.Mutex
@@ -41,15 +50,16 @@ type forwardQueue struct {
 	replies []cluster.Reply // used only by receive and deliverReceived
 }
 
-func newForwardQueue(answered func([]cluster.Reply)) *forwardQueue {
+func newForwardQueue(answered func([]cluster.Reply), now func() time.Duration) *forwardQueue {
 	calls := peering.NewForwardQueue(knobs.OfProcess())
-	return &forwardQueue{answered: answered, signal: make(chan struct{}, 1), calls: calls}
+	return &forwardQueue{answered: answered, now: now, signal: make(chan struct{}, 1), calls: calls}
 }
 
 // push queues the call and returns ReasonNone, or returns the reason to refuse it.
-func (c *forwardQueue) push(call *Call, now int64) cluster.Reason {
+func (c *forwardQueue) push(call *Call) cluster.Reason {
 	encoded := peering.EncodeCall(call)
 	c.mu.Lock()
+	now := int64(c.now())
 	reason := c.calls.Push(encoded, now)
 	late := c.calls.RefuseLate(now)
 	c.mu.Unlock()
@@ -57,18 +67,29 @@ func (c *forwardQueue) push(call *Call, now int64) cluster.Reason {
 		c.answered(late)
 	}
 	if reason == cluster.ReasonNone {
-		select {
-		case c.signal <- struct{}{}:
-		default:
-		}
+		c.wakeSender()
 	}
 	return reason
 }
 
-func (c *forwardQueue) withdraw(id uint64) bool {
+func (c *forwardQueue) withdraw(id uint64) (unsent bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.calls.Withdraw(id)
+	c.wakeSender() // for a cancellation
+	return c.calls.Withdraw(id, int64(c.now()))
+}
+
+func (c *forwardQueue) isOverloaded() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.calls.Overloaded(int64(c.now()))
+}
+
+func (c *forwardQueue) wakeSender() {
+	select {
+	case c.signal <- struct{}{}:
+	default:
+	}
 }
 
 func (c *forwardQueue) wake() <-chan struct{} { return c.signal }
@@ -76,7 +97,7 @@ func (c *forwardQueue) wake() <-chan struct{} { return c.signal }
 func (c *forwardQueue) take(dst []byte) ([]byte, int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.calls.Take(dst)
+	return c.calls.Take(dst, int64(c.now()))
 }
 
 func (c *forwardQueue) receive(k peering.FrameKind, payload []byte) error {
@@ -113,9 +134,9 @@ func (c *forwardQueue) isUnanswered() bool {
 
 func (c *forwardQueue) onSent() {}
 
-func (c *forwardQueue) onConnected(traces bool) {
+func (c *forwardQueue) onConnected(f peering.Features) {
 	c.mu.Lock()
-	c.calls.Connect(peering.Features{Traces: traces})
+	c.calls.Connect(f)
 	c.mu.Unlock()
 }
 

@@ -13,14 +13,36 @@ import (
 type Answers struct {
 	signal chan struct{}
 
-	mu    sync.Mutex
-	queue peering.AnswerQueue
+	mu      sync.Mutex
+	queue   peering.AnswerQueue
+	cancels map[uint64]func() // by the id of an unanswered call; see OnCancel
+}
+
+// OnCancel makes the stream's goroutine call cancel if the peer reports that the caller of an
+// unanswered call has left. The call must still be answered.
+func (a *Answers) OnCancel(id uint64, cancel func()) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.cancels == nil {
+		a.cancels = map[uint64]func(){}
+	}
+	a.cancels[id] = cancel
+}
+
+func (a *Answers) cancel(id uint64) {
+	a.mu.Lock()
+	cancel := a.cancels[id]
+	a.mu.Unlock()
+	if cancel != nil {
+		cancel()
+	}
 }
 
 // Answer queues the reply to one call. Reply.ID must be the Call.ID. If the stream has ended, the
 // reply is dropped.
 func (a *Answers) Answer(r cluster.Reply) {
 	a.mu.Lock()
+	delete(a.cancels, r.ID)
 	a.queue.Answer(r)
 	a.mu.Unlock()
 	a.wake()
@@ -64,13 +86,16 @@ func (t *Transport) acceptForwards(from uint64, s stream) error {
 		if err := s.RecvMsg(&p); err != nil {
 			return err
 		}
-		calls, err := peering.DecodeCalls(from, p.frames)
+		calls, canceled, err := peering.DecodeCalls(from, p.frames)
 		if err != nil {
 			t.log.Error("peer broke the protocol", "peer", cluster.NodeNumber(from), "link", Forward.String(),
 				"error", err.Error())
 			return err
 		}
-		t.countReceived(from, Forward, len(calls), len(p.frames))
+		t.countReceived(from, Forward, len(calls)+len(canceled), len(p.frames))
+		for _, id := range canceled {
+			a.cancel(id)
+		}
 		t.handler.Forwarded(from, a.admit(calls), a)
 	}
 }

@@ -187,7 +187,7 @@ func (l *link) onConnected(conn connection) {
 	c.direct.Store(conn.protocol == Direct)
 	c.connects.Add(1)
 	c.connected.Add(1)
-	l.queue.onConnected(conn.traces)
+	l.queue.onConnected(conn.features)
 	l.downSince = time.Time{}
 	l.endLogLimiter.Reset()
 	l.peer.t.log.Debug("peer connected", "peer", l.peer.number, "link", l.kind.String(), "address", l.address,

@@ -4,6 +4,7 @@ import (
 	"log/slog"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -68,7 +69,7 @@ func newMonitorScenario() *monitorScenario {
 	p := &peer{id: 2, counters: &counters{}}
 	p.t = &Transport{log: slog.New(slog.NewTextHandler(&s.log, nil)), links: &s.observer}
 	p.bulk = newLink(p, Bulk, newMessageQueue(1, 1))
-	p.forward = newLink(p, Forward, newForwardQueue(func([]cluster.Reply) {}))
+	p.forward = newLink(p, Forward, newForwardQueue(func([]cluster.Reply) {}, func() time.Duration { return 0 }))
 	s.linkMonitor = newLinkMonitor(p)
 	return s
 }
@@ -85,7 +86,7 @@ func (s *monitorScenario) breakForwarding(pongs int, answered bool) {
 	l := s.peer.forward
 	q := l.queue.(*forwardQueue)
 	for id := range uint64(pongs + 1) {
-		q.push(&Call{ID: id, Kind: CallTransfer}, 0)
+		q.push(&Call{ID: id, Kind: CallTransfer})
 	}
 	q.take(nil)
 	for id := range uint64(pongs) {

@@ -49,7 +49,7 @@ func (t *Transport) startPeer(id uint64, address string) *peer {
 	p.control = newLink(p, Control, control)
 	p.bulk = newLink(p, Bulk, bulk)
 	p.commitNotices.max, p.commitNotices.flush = commitNoticeDelayMax, p.bulk.flush
-	p.forward = newLink(p, Forward, newForwardQueue(t.handler.Answered))
+	p.forward = newLink(p, Forward, newForwardQueue(t.handler.Answered, t.now))
 	for _, l := range []*link{p.control, p.bulk, p.forward} {
 		t.goroutines.Go(func() { l.run(ctx) })
 	}

@@ -8,6 +8,7 @@ import (
 	"net"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/peering"
 	"google.golang.org/grpc/credentials"
 	grpcpeer "google.golang.org/grpc/peer"
 )
@@ -36,14 +37,12 @@ const offersMax = 3
 
 // dialDirect opens a direct stream and performs the handshake within handshakeTimeout. The stream
 // ends with ctx at the latest.
-func (t *Transport) dialDirect(
-	ctx context.Context, node uint64, address string, k LinkKind,
-) (s *directStream, err error) {
+func (t *Transport) dialDirect(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
 	handshake, cancel := context.WithTimeoutCause(ctx, handshakeTimeout, errHandshakeTimeout)
 	defer cancel()
 	raw, err := dialSocket(handshake, address, k)
 	if err != nil {
-		return nil, err
+		return connection{}, err
 	}
 	stopTimeout := context.AfterFunc(handshake, func() { raw.Close() })
 	backlog := &backlogConn{Conn: raw}
@@ -51,9 +50,11 @@ func (t *Transport) dialDirect(
 	if err == nil {
 		err = offerDirect(conn, k)
 	}
+	var s *directStream
+	var theirs Hello
 	if err == nil {
 		s = newDirectStream(ctx, backlog, conn, nil)
-		_, err = t.sendHandshake(s, node)
+		theirs, err = t.sendHandshake(s, node)
 	}
 	if !stopTimeout() {
 		err = context.Cause(handshake)
@@ -63,9 +64,9 @@ func (t *Transport) dialDirect(
 		if s != nil {
 			s.Close()
 		}
-		return nil, err
+		return connection{}, err
 	}
-	return s, nil
+	return connection{s, s, peering.Features{Traces: true, Cancellations: theirs.AcceptsCancellations()}, Direct}, nil
 }
 
 // offerDirect exchanges prefaces. It returns errOnlyGRPC for any failure: if the failure has

@@ -1,114 +1,184 @@
-// Package overload decides when a queue of writes refuses those that have waited too long.
+// Package overload decides which writes a queue sends next, and which it refuses. It serves the
+// leader's queue of proposals and a follower's queue of forwarded calls.
 //
 // If writes arrive faster than a link or a disk carries them, a queue that is served in order grows
 // until each write reaches the front just as its caller gives up, and then none succeeds. A fixed
-// limit on the wait would prevent that, but would also refuse bursts and imports whose callers are
-// patient. So the limit applies only after callers have been giving up while the queue advanced.
+// limit on the wait would prevent that, but would also refuse imports whose callers are patient.
+// Refusing only in an overload is not enough either: a refusal hides whether its caller would have
+// waited. Holding the write reveals that, and costs nothing if the caller leaves.
 //
-// While it applies, no caller gives up, so nothing shows whether it is still needed: a closed loop
-// of patient callers always has late writes. The limit is therefore lifted on probation from time
-// to time. It returns if the queue keeps growing, as that of a closed loop does not, or if callers
-// give up again.
+// A write is late once it has waited for WaitNanos, and wasted if it is late when it is sent and
+// its caller then gives up. Wasted writes show when callers leave, and start an episode. In an
+// episode the queue treats each write by the first rule that applies:
+//
+//  1. A small write overtakes, as long as the small writes together are a minor part of the load.
+//  2. A write that is not late is sent in order.
+//  3. A write whose timeout is too short to outlast the hold, or no longer than that of a wasted
+//     write, is refused.
+//  4. A write that is older than the age at which callers have hung up is sent in order.
+//  5. Any other write is held. Held writes fill the rest of a batch, the newest first.
+//
+// No queue can distinguish a lasting overload from callers that retry as soon as they fail, so an
+// episode is short. The queue is then served in order again, and the next episode starts just
+// before writes wait as long as the wasted ones did. A load that fits never gets there.
+//
+// Keep-alives always overtake, and so do small puts with a TTL, which renew their key. Outside of
+// an episode, other small writes overtake once half of their timeout has passed.
 package overload
 
-const (
-	// WaitNanos is how long a write may wait in the queue during overload. It is short,
-	// because the write must then still cross the link after another batch.
-	WaitNanos   = 500_000_000
-	windowNanos = 1_000_000_000
-	// badWindowsMin is in how many consecutive windows callers must give up. A pause of the queue
-	// is a single window, however long it is. The others allow for the backlog that a pause leaves.
-	badWindowsMin = 4
-	// calmNanos is the time without a late write after which the overload is over.
-	calmNanos = 3_000_000_000
-	// A probation lasts for probationNanos. In its first returnNanos the callers that were refused
-	// come back. It fails if the open writes then grow by more than 1/growthPart.
-	probationNanos, returnNanos = 30_000_000_000, 1_200_000_000
-	growthPart                  = 4
-	// The time until a probation starts at holdNanosMin. It doubles whenever callers give up during
-	// one, since that wastes some seconds of writes.
-	holdNanosMin, holdNanosMax = 10_000_000_000, 160_000_000_000
+import (
+	"math/bits"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/kv"
 )
 
-type state uint8
+// OvertakingMax bounds the writes that overtake for one batch. It is half a batch, so that they
+// can't starve other writes.
+const OvertakingMax = 2048
 
+// Kind says how a queue treats a write.
+type Kind uint8
+
+// The kinds of writes.
 const (
-	normal state = iota
-	refusing
-	onProbation
+	Ordinary Kind = iota
+	Refresh       // an ordinary write that always overtakes if it is small
+	Exempt        // is never held or refused, because it relieves the cluster or repairs it
+	Urgent        // is exempt and overtakes; no write that arrived later passes it
 )
 
-// Detector watches one queue. It counts writes by their size, so that small writes with a short
-// timeout don't outweigh an import. Times are in nanoseconds. The zero value is ready for use.
-type Detector struct {
-	window     window
-	badWindows int // in a row, in which at least a third of the bytes was abandoned
-
-	state     state
-	since     int64 // when the refusals or the probation began
-	lateAt    int64 // when the queue last had a late write
-	holdNanos int64 // from the first refusal until the probation
-	openMax   int   // the most open writes with which the probation continues
-}
-
-// window lasts for windowNanos, and then until the queue has advanced.
-type window struct {
-	began                     int64
-	doneBytes, abandonedBytes int
-	advanced                  bool
-}
-
-// Done records that a write has its result. bytes is 0 if its caller had given up.
-func (d *Detector) Done(bytes int) {
-	d.window.doneBytes, d.window.advanced = d.window.doneBytes+bytes, true
-}
-
-// Abandoned records that a write has expired or was canceled.
-func (d *Detector) Abandoned(bytes int) { d.window.abandonedBytes += bytes }
-
-// Observe must be called often. open counts the writes without a result, and backlog says whether
-// some have been queued for WaitNanos. The result is whether to refuse those now.
-func (d *Detector) Observe(now int64, open int, backlog bool) (refuse bool) {
-	d.countWindow(now, backlog)
-	if backlog {
-		d.lateAt = now
+// KindOf returns the kind of a command.
+func KindOf(c *kv.Command) Kind {
+	switch {
+	case c.Kind == kv.KeepAlive:
+		return Urgent
+	case c.Kind == kv.RevokeLease:
+		return Exempt
+	case c.KeyTTLMillis > 0:
+		return Refresh
 	}
-	switch age := now - d.since; {
-	case now-d.lateAt >= calmNanos:
-		d.state = normal
-	case d.state == normal && d.badWindows >= badWindowsMin:
-		d.beginRefusals(now, holdNanosMin)
-	case d.state == refusing && age >= d.holdNanos:
-		d.state, d.since, d.badWindows, d.openMax = onProbation, now, 0, open
-	case d.state != onProbation:
-	case age < returnNanos:
-		d.openMax = max(d.openMax, open+open/growthPart+1)
-	case d.badWindows > 0:
-		d.beginRefusals(now, min(2*d.holdNanos, holdNanosMax))
-	case open > d.openMax:
-		d.beginRefusals(now, d.holdNanos)
-	case age >= probationNanos:
-		d.state = normal
-	}
-	return d.state == refusing && backlog
+	return Ordinary
 }
 
-// Refuses reports whether the limit on the wait applies.
-func (d *Detector) Refuses() bool { return d.state == refusing }
-
-func (d *Detector) beginRefusals(now, holdNanos int64) {
-	d.state, d.since, d.holdNanos = refusing, now, holdNanos
+// Write describes a queued write. Times are in nanoseconds.
+type Write struct {
+	Kind    Kind
+	Size    int   // what it takes of a batch
+	Arrived int64 // on the clock of the argument now
+	Timeout int64 // from its arrival
 }
 
-// countWindow ends the current window if it is complete. Without a backlog, the count starts over.
-func (d *Detector) countWindow(now int64, backlog bool) {
-	w := d.window
-	if backlog && (!w.advanced || now-w.began < windowNanos) {
-		return
+type verdict uint8
+
+const (
+	overtake verdict = iota
+	send
+	hold
+	refuse
+)
+
+// Triage watches one queue. Its methods take all queued writes in the order of their arrival, and
+// the size at which a batch is full. The zero value is ready for use.
+type Triage struct {
+	detector
+	verdicts []verdict // scratch space for judge
+}
+
+// Next returns the indexes of the writes to send next, in their new order. They are enough for two
+// batches, because a batch that is nearly full may still take an entire log entry.
+func (t *Triage) Next(now int64, writes []Write, batchSize int) (order []int) {
+	verdicts, room := t.judge(now, writes, batchSize), 2*batchSize
+	take := func(i int, wanted bool) {
+		if wanted && room > 0 {
+			order = append(order, i)
+			room -= writes[i].Size
+		}
 	}
-	d.window = window{began: now}
-	d.badWindows++
-	if !backlog || w.abandonedBytes == 0 || 2*w.abandonedBytes < w.doneBytes {
-		d.badWindows = 0
+	for i, v := range verdicts {
+		take(i, v == overtake)
 	}
+	for i, v := range verdicts {
+		take(i, v == send)
+	}
+	for i, v := range slices.Backward(verdicts) {
+		take(i, v == hold || v == refuse)
+	}
+	return order
+}
+
+// Refused returns the indexes of the writes to refuse, in ascending order. Call it often.
+func (t *Triage) Refused(now int64, writes []Write, batchSize int) (refused []int) {
+	for i, v := range t.judge(now, writes, batchSize) {
+		if v == refuse {
+			refused = append(refused, i)
+		}
+	}
+	return refused
+}
+
+// judge returns a verdict for each write. The result is valid until the next call.
+func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
+	// The newest writes that fill a batch are not refused, since on a slow disk they are late under
+	// any load.
+	surplus := len(writes)
+	for room := batchSize; room > 0 && surplus > 0; surplus-- {
+		room -= writes[surplus-1].Size
+	}
+	for i := range writes[:surplus] {
+		t.observe(now, writes[i].Arrived)
+	}
+	smallRefresh, small := smallSizes(writes, batchSize/4)
+	overtaking := 0
+	t.verdicts = t.verdicts[:0]
+	for i := range writes {
+		w := &writes[i]
+		inEpisode := t.isInEpisode(now, w.Arrived)
+		renews := w.Kind == Urgent || (w.Kind == Refresh && w.Size < smallRefresh)
+		isAtRisk := inEpisode || now-w.Arrived >= w.Timeout/2
+		overtakes := renews || (isAtRisk && w.Size < small)
+		v := send
+		switch {
+		case overtakes && overtaking < OvertakingMax:
+			v = overtake
+			overtaking++
+		case overtakes, w.Kind == Exempt, !inEpisode, now-w.Arrived < WaitNanos:
+		case t.isTooShort(w.Timeout) && i < surplus:
+			v = refuse
+		case t.isTooShort(w.Timeout), t.mayHangUp(now - w.Arrived):
+			v = hold
+		}
+		t.verdicts = append(t.verdicts, v)
+	}
+	return t.verdicts
+}
+
+// smallSizes returns the sizes below which a write of the kind Refresh, and any write, is small.
+// The small writes together fit into room. So a flood of writes is not small, and does not keep
+// much smaller ones from overtaking.
+func smallSizes(writes []Write, room int) (smallRefresh, small int) {
+	var refreshes, all sizeHistogram
+	for i := range writes {
+		w := &writes[i]
+		all.add(w.Size)
+		if w.Kind == Refresh {
+			refreshes.add(w.Size)
+		}
+	}
+	return refreshes.fitsBelow(room), all.fitsBelow(room)
+}
+
+// sizeHistogram has, at index i, the sum of the sizes that are i bits long.
+type sizeHistogram [31]int
+
+func (h *sizeHistogram) add(size int) { h[min(bits.Len(uint(size)), len(h)-1)] += size }
+
+// fitsBelow returns the largest power of two such that all smaller sizes together fit into room.
+func (h *sizeHistogram) fitsBelow(room int) int {
+	length := 0
+	for length+1 < len(h) && h[length+1] <= room {
+		length++
+		room -= h[length]
+	}
+	return 1 << length
 }

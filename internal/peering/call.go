@@ -64,11 +64,14 @@ func (c *Call) Request(now int64) replica.Request {
 // the frame's header, the id, the kind, the timeout and the batch's version.
 const callHeaderBytesMax = FrameHeaderBytes + 2*binary.MaxVarintLen64 + 1 + 2
 
-func appendCall(dst []byte, c *Call) []byte {
-	dst, at := BeginFrame(dst, FrameCall)
-	dst = binary.AppendUvarint(dst, c.ID)
-	dst = append(dst, byte(c.Kind))
-	dst = binary.AppendUvarint(dst, uint64(max(c.Timeout, 0)))
+// beginCall is BeginFrame for a call, and also appends the fields that precede its body.
+func beginCall(dst []byte, id uint64, kind CallKind, timeout time.Duration) (b []byte, at int) {
+	dst, at = BeginFrame(dst, FrameCall)
+	dst = append(binary.AppendUvarint(dst, id), byte(kind))
+	return binary.AppendUvarint(dst, uint64(timeout)), at
+}
+
+func appendCallBody(dst []byte, c *Call) []byte {
 	switch c.Kind {
 	case CallWrite:
 		dst = kv.AppendBatch(dst, kv.BatchID{}, []*kv.Command{c.Command})
@@ -79,36 +82,48 @@ func appendCall(dst []byte, c *Call) []byte {
 	default:
 		panic(fmt.Sprintf("transport: unknown call kind %d", c.Kind))
 	}
-	return EndFrame(dst, at)
+	return dst
 }
 
-// DecodeCalls decodes a packet of calls that the node from has forwarded.
-func DecodeCalls(from uint64, b []byte) ([]Call, error) {
+// DecodeCalls decodes a packet that the node from has forwarded. It returns the calls, and the ids
+// of earlier calls whose callers have left.
+func DecodeCalls(from uint64, b []byte) (calls []Call, canceled []uint64, err error) {
 	f := FrameReader{Packet: b, Peer: from}
-	var out []Call
 	var trace Trace // belongs to the next call
 	for f.More() {
 		k, payload, err := f.Next()
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
-		if k == FrameTrace {
-			if trace, err = decodeTrace(payload); err != nil {
-				return nil, f.Violation(err.Error())
-			}
-			continue
+		switch k {
+		case FrameTrace:
+			trace, err = decodeTrace(payload)
+		case FrameCancel:
+			var id uint64
+			id, err = decodeCancel(payload)
+			canceled = append(canceled, id)
+		case FrameCall:
+			var c Call
+			c, err = decodeCall(payload)
+			c.Trace, trace = trace, Trace{}
+			calls = append(calls, c)
+		default:
+			return nil, nil, f.Unexpected(k)
 		}
-		if k != FrameCall {
-			return nil, f.Unexpected(k)
-		}
-		c, err := decodeCall(payload)
 		if err != nil {
-			return nil, f.Violation(err.Error())
+			return nil, nil, f.Violation(err.Error())
 		}
-		c.Trace, trace = trace, Trace{}
-		out = append(out, c)
 	}
-	return out, nil
+	return calls, canceled, nil
+}
+
+func decodeCancel(b []byte) (id uint64, err error) {
+	cur := wire.Read(b)
+	id = cur.Number()
+	if cur.End() != nil {
+		return 0, fmt.Errorf("a cancellation can't be understood")
+	}
+	return id, nil
 }
 
 func decodeCall(b []byte) (Call, error) {

@@ -1,14 +1,16 @@
 package peering
 
 import (
+	"cmp"
+	"encoding/binary"
 	"maps"
+	"math"
 	"slices"
-	"sort"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/internal/overload"
-	"github.com/lockstepdb/lockstep/kv"
 )
 
 // The limits of the requests that one node forwards to another.
@@ -18,6 +20,8 @@ const (
 	acceptedCallsMax = 65536    // unanswered at the receiver, on one connection
 	// callPacketBytes is the size of a packet of calls. A keep-alive can't overtake a packet.
 	callPacketBytes = 64 << 10
+	// refusalPauseNanos is the least time between two searches for calls to refuse.
+	refusalPauseNanos = overload.WaitNanos / 10
 )
 
 // PacketBytesTarget is the size of a packet, unless a single frame is larger.
@@ -26,34 +30,52 @@ const PacketBytesTarget = 1 << 20
 // Features lists the optional frames that the receiver of forwarded requests has announced for a
 // connection. An earlier release treats any other as a violation of the protocol.
 type Features struct {
-	Traces bool // FrameTrace
+	Traces        bool // FrameTrace
+	Cancellations bool // FrameCancel; see Hello.AcceptsCancellations
 }
 
-// EncodedCall is a Call in its wire format.
+// EncodedCall is a Call in its wire format, except for its header. That is encoded when the call is
+// sent, so that its timeout excludes the wait in the queue.
 type EncodedCall struct {
-	id         uint64
-	frames     []byte // the trace frame, if there is one, and the call's frame
-	traceBytes int
-	keepAlive  bool
-	refusable  bool // under overload; false for calls that relieve the cluster or repair it
-	pushedAt   int64
+	id    uint64
+	kind  CallKind
+	trace []byte // the trace frame, if there is one
+	body  []byte
+	write overload.Write // Size includes the header's bound; Timeout is noTimeout if there is none
 }
+
+const noTimeout = math.MaxInt64
 
 // EncodeCall encodes c without retaining it. It is separate from ForwardQueue.Push, so that a
 // driver need not hold its lock meanwhile.
 func EncodeCall(c *Call) EncodedCall {
+	w := overload.Write{Kind: overload.Exempt, Timeout: cmp.Or(max(int64(c.Timeout), 0), noTimeout)}
 	size := callHeaderBytesMax
 	if c.Kind == CallWrite {
+		w.Kind = overload.KindOf(c.Command)
 		size += c.Command.Size()
 	}
 	trace := appendTrace(make([]byte, 0, size), &c.Trace)
-	encoded := EncodedCall{id: c.ID, frames: appendCall(trace, c), traceBytes: len(trace)}
-	if c.Kind == CallWrite {
-		encoded.keepAlive = c.Command.Kind == kv.KeepAlive
-		encoded.refusable = !encoded.keepAlive && c.Command.Kind != kv.RevokeLease
-	}
-	return encoded
+	body := appendCallBody(trace[len(trace):], c)
+	w.Size = callHeaderBytesMax + len(body)
+	return EncodedCall{id: c.ID, kind: c.Kind, trace: trace, body: body, write: w}
 }
+
+// bytes returns the most that the call's frames take.
+func (c *EncodedCall) bytes() int { return len(c.trace) + c.write.Size }
+
+// appendTo appends the frames of a call that has waited that many nanoseconds.
+func (c *EncodedCall) appendTo(dst []byte, waited int64) []byte {
+	var timeout time.Duration
+	if c.write.Timeout != noTimeout {
+		timeout = time.Duration(max(c.write.Timeout-waited, 1))
+	}
+	dst, at := beginCall(append(dst, c.trace...), c.id, c.kind, timeout)
+	return EndFrame(append(dst, c.body...), at)
+}
+
+// sentCall is a call in flight. Its times are those of overload.Write, and its time in the queue.
+type sentCall struct{ arrived, timeout, waited int64 }
 
 // ForwardQueue queues the requests that a node forwards to one peer, and tracks those that await a
 // reply. Each call that Push accepts is withdrawn, or gets exactly one reply from Settle,
@@ -63,11 +85,15 @@ type ForwardQueue struct {
 
 	open     bool // the link is connected; otherwise calls are refused immediately
 	features Features
-	queued   []EncodedCall  // first the keep-alives, and then the other calls, each in their order
-	bytes    int            // of queued
-	inFlight map[uint64]int // sizes of the sent and unanswered calls by id; 0 once withdrawn
-	owed     int            // the calls without a result; only for assertions
-	overload overload.Detector
+	queued   []EncodedCall       // in the order of their arrival
+	bytes    int                 // of queued
+	inFlight map[uint64]sentCall // the sent and unanswered calls by id
+	canceled []uint64            // withdrawn calls in flight whose FrameCancel is not sent yet
+	owed     int                 // the calls without a result; only for assertions
+
+	overload  overload.Triage
+	refusedAt int64            // when RefuseLate last searched the queue
+	writes    []overload.Write // scratch space for queuedWrites
 }
 
 // NewForwardQueue returns a queue whose link is not connected. k is nil in production.
@@ -75,7 +101,7 @@ func NewForwardQueue(k *knobs.Set) ForwardQueue {
 	set := k.Value()
 	return ForwardQueue{
 		callsMax: set.ForwardCalls.Or(forwardCallsMax), bytesMax: set.ForwardBytes.Or(forwardBytesMax),
-		packetBytes: set.ForwardPacketBytes.Or(callPacketBytes), inFlight: map[uint64]int{},
+		packetBytes: set.ForwardPacketBytes.Or(callPacketBytes), inFlight: map[uint64]sentCall{},
 	}
 }
 
@@ -86,85 +112,113 @@ func (q *ForwardQueue) Connect(f Features) { q.open, q.features = true, f }
 // is down, and with ReasonOverloaded if the queue is full. now is a time in nanoseconds.
 func (q *ForwardQueue) Push(c EncodedCall, now int64) cluster.Reason {
 	if !q.features.Traces {
-		c.frames = c.frames[c.traceBytes:]
+		c.trace = nil
 	}
 	switch {
 	case !q.open:
 		return cluster.ReasonNoLeader
-	case len(q.queued)+len(q.inFlight) >= q.callsMax, q.bytes > 0 && q.bytes+len(c.frames) > q.bytesMax:
+	case len(q.queued)+len(q.inFlight) >= q.callsMax, q.bytes > 0 && q.bytes+c.bytes() > q.bytesMax:
 		return cluster.ReasonOverloaded
 	}
-	at := len(q.queued)
-	if c.keepAlive {
-		at = q.keepAlives()
-	}
-	c.pushedAt = now
-	q.queued = slices.Insert(q.queued, at, c)
-	q.bytes += len(c.frames)
+	c.write.Arrived = now
+	q.queued = append(q.queued, c)
+	q.bytes += c.bytes()
 	q.trackCalls(1)
 	return cluster.ReasonNone
 }
 
-// keepAlives returns the number of queued keep-alives.
-func (q *ForwardQueue) keepAlives() int {
-	return sort.Search(len(q.queued), func(i int) bool { return !q.queued[i].keepAlive })
-}
-
-// RefuseLate follows each Push. While the link is overloaded, it drops the writes that have waited
-// too long, and returns their replies. The leader can't see that wait.
+// RefuseLate follows each Push. While the link is overloaded, it drops the writes whose timeout is
+// too short to wait, and returns their replies. The leader can't see that wait.
 func (q *ForwardQueue) RefuseLate(now int64) (replies []cluster.Reply) {
-	isLate := func(c EncodedCall) bool { return c.refusable && now-c.pushedAt >= overload.WaitNanos }
-	others := q.queued[q.keepAlives():]
-	oldest := slices.IndexFunc(others, func(c EncodedCall) bool { return c.refusable })
-	backlog := oldest >= 0 && isLate(others[oldest])
-	refuse := q.overload.Observe(now, len(q.queued)+len(q.inFlight), backlog)
-	if !refuse {
+	if q.bytes <= q.packetBytes || now-q.refusedAt < refusalPauseNanos {
 		return nil
 	}
-	for _, c := range q.queued {
-		if isLate(c) {
-			q.bytes -= len(c.frames)
-			replies = append(replies, cluster.Reply{
-				ID: c.id, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded,
-			})
-		}
+	q.refusedAt = now
+	refused := q.overload.Refused(now, q.queuedWrites(), q.packetBytes)
+	for _, i := range refused {
+		id := q.queued[i].id
+		replies = append(replies, cluster.Reply{ID: id, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded})
 	}
-	q.queued = slices.DeleteFunc(q.queued, isLate)
+	q.remove(refused)
 	q.trackCalls(-len(replies))
 	return replies
 }
 
+// queuedWrites describes the queue for package overload. The result is valid until the next call.
+func (q *ForwardQueue) queuedWrites() []overload.Write {
+	q.writes = q.writes[:0]
+	for i := range q.queued {
+		q.writes = append(q.writes, q.queued[i].write)
+	}
+	return q.writes
+}
+
+// remove removes the calls with the given indexes from the queue.
+func (q *ForwardQueue) remove(indexes []int) {
+	for _, i := range indexes {
+		q.bytes -= q.queued[i].bytes()
+		q.queued[i].body = nil
+	}
+	q.queued = slices.DeleteFunc(q.queued, func(c EncodedCall) bool { return c.body == nil })
+}
+
+// Overloaded reports whether writes are held or refused because the link can't carry them.
+func (q *ForwardQueue) Overloaded(now int64) bool { return q.overload.Overloaded(now) }
+
 // Withdraw drops a call that has not been sent. If it returns true, the call certainly has no
-// effect and gets no reply. A call that was sent still gets its reply.
-func (q *ForwardQueue) Withdraw(id uint64) (unsent bool) {
-	i := slices.IndexFunc(q.queued, func(c EncodedCall) bool { return c.id == id })
-	if i < 0 {
-		if bytes, sent := q.inFlight[id]; sent {
-			q.overload.Abandoned(bytes)
-			q.inFlight[id] = 0
+// effect and gets no reply. A call that was sent still gets its reply, and the next Take informs
+// the peer that its caller has left.
+func (q *ForwardQueue) Withdraw(id uint64, now int64) (unsent bool) {
+	if c, sent := q.inFlight[id]; sent {
+		q.overload.Abandoned(now, c.waited, now-c.arrived, c.timeout)
+		if q.features.Cancellations && len(q.canceled) < q.callsMax {
+			q.canceled = append(q.canceled, id)
 		}
 		return false
 	}
-	q.overload.Abandoned(len(q.queued[i].frames))
-	q.bytes -= len(q.queued[i].frames)
-	q.queued = slices.Delete(q.queued, i, i+1)
+	i := slices.IndexFunc(q.queued, func(c EncodedCall) bool { return c.id == id })
+	if i < 0 {
+		return false
+	}
+	q.remove([]int{i})
 	q.trackCalls(-1)
 	return true
 }
 
-// Take dequeues the calls for one packet, appends their frames to dst, and also returns their
-// number. It marks them as in flight before they are written, because a failed write may still
-// have reached the peer.
-func (q *ForwardQueue) Take(dst []byte) ([]byte, int) {
-	n := 0
-	for n < len(q.queued) && (n == 0 || len(dst)+len(q.queued[n].frames) <= q.packetBytes) {
-		dst = append(dst, q.queued[n].frames...)
-		q.bytes -= len(q.queued[n].frames)
-		q.inFlight[q.queued[n].id] = len(q.queued[n].frames)
-		n++
+// Take dequeues the cancellations and calls for one packet, appends their frames to dst, and also
+// returns their number. It marks the calls as in flight before they are written, because a failed
+// write may still have reached the peer.
+func (q *ForwardQueue) Take(dst []byte, now int64) (packet []byte, n int) {
+	for ; n < len(q.canceled) && len(dst) < q.packetBytes; n++ {
+		dst = AppendFrame(dst, FrameCancel, binary.AppendUvarint(nil, q.canceled[n]))
 	}
-	q.queued = slices.Delete(q.queued, 0, n)
-	return dst, n
+	q.canceled = slices.Delete(q.canceled, 0, n)
+	if len(dst)+q.bytes <= q.packetBytes {
+		for i := range q.queued {
+			dst = q.send(dst, &q.queued[i], now)
+		}
+		n += len(q.queued)
+		q.queued, q.bytes = slices.Delete(q.queued, 0, len(q.queued)), 0
+		return dst, n
+	}
+	order := q.overload.Next(now, q.queuedWrites(), q.packetBytes)
+	taken := 0
+	for _, i := range order {
+		if n+taken > 0 && len(dst)+q.queued[i].bytes() > q.packetBytes {
+			break
+		}
+		dst = q.send(dst, &q.queued[i], now)
+		taken++
+	}
+	q.remove(order[:taken])
+	return dst, n + taken
+}
+
+// send appends the frames of a queued call to dst, and marks the call as in flight.
+func (q *ForwardQueue) send(dst []byte, c *EncodedCall, now int64) []byte {
+	waited := q.overload.Sent(now, c.write.Arrived)
+	q.inFlight[c.id] = sentCall{arrived: c.write.Arrived, timeout: c.write.Timeout, waited: waited}
+	return c.appendTo(dst, waited)
 }
 
 // InFlight returns the number of calls that were sent and are not answered.
@@ -175,8 +229,7 @@ func (q *ForwardQueue) InFlight() int { return len(q.inFlight) }
 func (q *ForwardQueue) Settle(replies []cluster.Reply) []cluster.Reply {
 	known := replies[:0]
 	for i := range replies {
-		if bytes, ok := q.inFlight[replies[i].ID]; ok {
-			q.overload.Done(bytes)
+		if _, ok := q.inFlight[replies[i].ID]; ok {
 			delete(q.inFlight, replies[i].ID)
 			known = append(known, replies[i])
 		}
@@ -196,7 +249,7 @@ func (q *ForwardQueue) Disconnect() (replies []cluster.Reply, unsent int) {
 		replies = append(replies, cluster.Reply{ID: id, Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost})
 	}
 	clear(q.inFlight)
-	q.open, q.queued, q.bytes = false, nil, 0
+	q.open, q.queued, q.bytes, q.canceled = false, nil, 0, nil
 	q.trackCalls(-len(replies))
 	return replies, unsent
 }

@@ -2,6 +2,7 @@ package peering
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -12,6 +13,11 @@ import (
 
 func put(key, value string) *kv.Command {
 	return &kv.Command{Kind: kv.Put, Key: []byte(key), Value: []byte(value), Session: 5, Sequence: 6, Acknowledged: 4}
+}
+
+func appendCall(dst []byte, c *Call) []byte {
+	dst, at := beginCall(dst, c.ID, c.Kind, c.Timeout)
+	return EndFrame(appendCallBody(dst, c), at)
 }
 
 func connectedQueue(f Features) *ForwardQueue {
@@ -27,10 +33,10 @@ func TestACallThatLeftCanNotBeWithdrawn(t *testing.T) {
 	for id := uint64(1); id <= 3; id++ {
 		require.Equal(t, cluster.ReasonNone, q.Push(transfer(id), 0))
 	}
-	require.True(t, q.Withdraw(2))
-	_, n := q.Take(nil)
+	require.True(t, q.Withdraw(2, 0))
+	_, n := q.Take(nil, 0)
 	require.Equal(t, 2, n)
-	require.False(t, q.Withdraw(1))
+	require.False(t, q.Withdraw(1, 0))
 	require.Equal(t, cluster.ReasonNone, q.Push(transfer(4), 0))
 	replies, unsent := q.Disconnect()
 	require.Equal(t, []cluster.Reply{
@@ -46,10 +52,10 @@ func TestACallThatLeftCanNotBeWithdrawn(t *testing.T) {
 func TestACallGetsOneReply(t *testing.T) {
 	q := connectedQueue(Features{})
 	q.Push(transfer(1), 0)
-	q.Take(nil)
+	q.Take(nil, 0)
 	q.Push(transfer(2), 0)
 	require.Equal(t, []cluster.Reply{{ID: 1}}, q.Settle([]cluster.Reply{{ID: 2}, {ID: 1}, {ID: 1}, {ID: 9}}))
-	require.True(t, q.Withdraw(2))
+	require.True(t, q.Withdraw(2, 0))
 }
 
 // A node of a release without traces announces nothing: it must get the very bytes that it got
@@ -61,12 +67,12 @@ func TestATraceGoesOnlyToWhoTakesIt(t *testing.T) {
 	for _, announced := range []bool{false, true} {
 		q := connectedQueue(Features{Traces: announced})
 		require.Equal(t, cluster.ReasonNone, q.Push(EncodeCall(&traced), 0))
-		sent, _ := q.Take(nil)
+		sent, _ := q.Take(nil, 0)
 		if !announced {
 			require.Equal(t, appendCall(nil, plain), sent)
 			continue
 		}
-		got, err := DecodeCalls(1, sent)
+		got, _, err := DecodeCalls(1, sent)
 		require.NoError(t, err)
 		require.Equal(t, []Call{traced}, got)
 	}
@@ -99,8 +105,9 @@ func FuzzCalls(f *testing.F) {
 		f.Add(appendCall(nil, c))
 		f.Add(appendCall(appendTrace(nil, &Trace{Parent: "p", State: "s"}), c))
 	}
+	f.Add(AppendFrame(nil, FrameCancel, []byte{7}))
 	f.Fuzz(func(t *testing.T, b []byte) {
-		calls, err := DecodeCalls(1, b)
+		calls, _, err := DecodeCalls(1, b)
 		if err != nil {
 			return
 		}
@@ -108,7 +115,7 @@ func FuzzCalls(f *testing.F) {
 		for i := range calls {
 			again = appendCall(appendTrace(again, &calls[i].Trace), &calls[i])
 		}
-		twice, err := DecodeCalls(1, again)
+		twice, _, err := DecodeCalls(1, again)
 		require.NoError(t, err)
 		require.Equal(t, calls, twice)
 	})
@@ -130,66 +137,90 @@ func FuzzReply(f *testing.F) {
 	})
 }
 
-func write(id uint64, kind kv.CommandKind) EncodedCall {
-	command := put("k", "v")
-	if kind != kv.Put {
-		command = &kv.Command{Kind: kind, Lease: id}
-	}
-	return EncodeCall(&Call{ID: id, Kind: CallWrite, Command: command})
+func write(id uint64, c *kv.Command, timeout time.Duration) EncodedCall {
+	return EncodeCall(&Call{ID: id, Kind: CallWrite, Command: c, Timeout: timeout})
 }
 
-// takeIDs sends one packet, and returns the ids of its calls.
-func takeIDs(t *testing.T, q *ForwardQueue) (ids []uint64) {
-	packet, _ := q.Take(nil)
-	calls, err := DecodeCalls(1, packet)
+// takeCalls sends one packet, and returns its calls and cancellations.
+func takeCalls(t *testing.T, q *ForwardQueue, now time.Duration) ([]Call, []uint64) {
+	packet, _ := q.Take(nil, int64(now))
+	calls, canceled, err := DecodeCalls(1, packet)
 	require.NoError(t, err)
-	for i := range calls {
-		ids = append(ids, calls[i].ID)
-	}
-	return ids
+	return calls, canceled
 }
 
-func TestKeepAlivesOvertakeOtherCallsButNotEachOther(t *testing.T) {
+func TestRenewalsOvertakeOtherCallsButNotEachOther(t *testing.T) {
 	q := connectedQueue(Features{})
-	for i, kind := range []kv.CommandKind{kv.Put, kv.KeepAlive, kv.Put, kv.KeepAlive, kv.Put} {
-		q.Push(write(uint64(i+1), kind), 0)
+	large, keepAlive := put("k", string(make([]byte, 50_000))), &kv.Command{Kind: kv.KeepAlive, Lease: 1}
+	refresh, largeRefresh := put("k", "v"), *large
+	refresh.KeyTTLMillis, largeRefresh.KeyTTLMillis = 5000, 5000
+	for i, c := range []*kv.Command{large, keepAlive, &largeRefresh, refresh, put("k", "v"), keepAlive} {
+		q.Push(write(uint64(i+1), c, 0), 0)
 	}
-	require.Equal(t, []uint64{2, 4, 1, 3, 5}, takeIDs(t, q))
+	var ids []uint64
+	for len(q.queued) > 0 {
+		calls, _ := takeCalls(t, q, 0)
+		for i := range calls {
+			ids = append(ids, calls[i].ID)
+		}
+	}
+	require.Equal(t, []uint64{2, 4, 6, 1, 3, 5}, ids)
 }
 
-// For 30 s, 20 puts and a keep-alive arrive each second, and the link carries 10 calls.
-func TestASlowLinkRefusesCallsOnlyIfCallersGiveUp(t *testing.T) {
-	const step, patience = 50_000_000, 100 // in nanoseconds, and in steps
-	for _, givesUp := range []bool{false, true} {
+func TestACallsTimeoutExcludesItsWait(t *testing.T) {
+	q := connectedQueue(Features{})
+	for i, timeout := range []time.Duration{5 * time.Second, time.Second, 0} {
+		q.Push(write(uint64(i), put("k", "v"), timeout), 0)
+	}
+	calls, _ := takeCalls(t, q, 2*time.Second)
+	require.Equal(t, 3*time.Second, calls[0].Timeout)
+	require.EqualValues(t, 1, calls[1].Timeout, "0 would mean that there is none")
+	require.Zero(t, calls[2].Timeout)
+}
+
+func TestACancellationGoesOnlyToAPeerThatAcceptsIt(t *testing.T) {
+	for announced, want := range map[bool][]uint64{false: nil, true: {1}} {
+		q := connectedQueue(Features{Cancellations: announced})
+		q.Push(write(1, put("k", "v"), 0), 0)
+		takeCalls(t, q, 0)
+		require.False(t, q.Withdraw(1, 0), "the call may still take effect")
+		_, canceled := takeCalls(t, q, 0)
+		require.Equal(t, want, canceled)
+		require.Len(t, q.Settle([]cluster.Reply{{ID: 1}}), 1)
+	}
+}
+
+// For 60 s, 20 calls arrive each second. The link carries 10 puts, and a reply takes a second.
+func TestASlowLinkStaysUsefulIfCallersGiveUp(t *testing.T) {
+	const step, patience, replySteps = 50 * time.Millisecond, 100, 20
+	for name, stated := range map[string]time.Duration{"stated": patience * step, "hang up": 0} {
 		q := connectedQueue(Features{})
-		q.packetBytes = 1
-		refused, longestWait := 0, uint64(0)
-		for id := uint64(1); id <= 600; id++ {
-			kind := kv.Put
+		q.packetBytes = 1000
+		sentAt, refused, done := map[uint64][]Call{}, 0, 0
+		for id := uint64(1); id <= 1200; id++ {
+			now, c := time.Duration(id)*step, put("k", string(make([]byte, 900)))
 			if id%20 == 0 {
-				kind = kv.KeepAlive
-			} else if id%100 == 1 {
-				kind = kv.RevokeLease
+				c = &kv.Command{Kind: kv.KeepAlive, Lease: 1}
 			}
-			q.Push(write(id, kind), int64(id*step))
-			for _, r := range q.RefuseLate(int64(id * step)) {
+			q.Push(write(id, c, stated), int64(now))
+			for _, r := range q.RefuseLate(int64(now)) {
 				require.NotZero(t, r.ID%20, "a keep-alive is not refused")
-				require.NotEqualValues(t, 1, r.ID%100, "a revocation is not refused")
 				require.Equal(t, cluster.Reply{ID: r.ID, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded}, r)
 				refused++
 			}
-			if givesUp && id > patience {
-				q.Withdraw(id - patience)
-			}
+			q.Withdraw(id-patience, int64(now))
 			if id%2 == 0 {
-				sent := takeIDs(t, q)[0]
-				q.Settle([]cluster.Reply{{ID: sent}})
-				if id > 400 {
-					longestWait = max(longestWait, id-sent)
+				sentAt[id], _ = takeCalls(t, q, now)
+			}
+			for _, c := range sentAt[id-replySteps] {
+				q.Settle([]cluster.Reply{{ID: c.ID}})
+				if id > 400 && id-c.ID < patience && c.Command.Kind == kv.Put {
+					done++
 				}
 			}
 		}
-		require.Equal(t, givesUp, refused > 0)
-		require.Equal(t, givesUp, longestWait*step < 2e9, "a call waits for %d steps", longestWait)
+		require.Greater(t, done, 360*9/10, name)
+		require.Equal(t, stated > 0, refused > 0, name)
+		require.True(t, q.Overloaded(int64(1200*step)), name)
 	}
 }

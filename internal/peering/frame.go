@@ -36,7 +36,8 @@ const (
 	// FrameSnapshotResult has an empty payload if the snapshot was accepted, and otherwise the text
 	// of the error.
 	FrameSnapshotResult
-	FrameTrace // the Trace of the next Call; see Features
+	FrameTrace  // the Trace of the next Call; see Features
+	FrameCancel // the id of a Call whose caller has left; see Features
 )
 
 // ProtocolError reports that a peer sent bytes that violate the protocol.

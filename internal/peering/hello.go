@@ -33,9 +33,12 @@ func (v Versions) String() string {
 // newest frame version that both sides know. The entire cluster must agree on the version of
 // commands; see kv.BatchVersion.
 var (
-	frameVersions   = Versions{1, 1}
+	frameVersions   = Versions{1, cancelFrameVersion}
 	commandVersions = Versions{kv.BatchVersionOldest, kv.BatchVersion}
 )
+
+// cancelFrameVersion is the version of frames that has added FrameCancel.
+const cancelFrameVersion = 2
 
 // Hello is the handshake message, with which a node introduces itself. It is the first frame in
 // each direction.
@@ -145,6 +148,9 @@ func (h *Hello) Complete(node, target uint64) {
 	h.Version, h.Frames, h.Node, h.Target = ProtocolVersion, frameVersions, node, target
 	h.Commands = Versions{max(h.Commands.Oldest, commandVersions.Oldest), commandVersions.Newest}
 }
+
+// AcceptsCancellations reports whether the sender of h understands FrameCancel.
+func (h *Hello) AcceptsCancellations() bool { return h.Frames.Newest >= cancelFrameVersion }
 
 // Reports returns the events that inform a node of an accepted peer's memory budget, and of the
 // log entries that it can apply.

@@ -18,7 +18,7 @@ func (q *ForwardQueue) trackCalls(n int) {
 	}
 	size := 0
 	for _, c := range q.queued {
-		size += len(c.frames)
+		size += c.bytes()
 	}
 	invariant.Equal(q.bytes, size, "a forward queue's bytes are those of its unsent calls")
 	invariant.Equal(len(q.queued)+len(q.inFlight), q.owed, "a call is queued or in flight until it has a result")

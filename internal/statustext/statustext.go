@@ -18,9 +18,9 @@ const (
 	StallAdvice = LinkAdvice + ", and the followers' disks and memory"
 )
 
-// Overloaded is a sentence, without its period, about a leader that refuses writes.
-const Overloaded = "writes are refused as overloaded, because they arrive faster than a quorum's links or disks " +
-	"carry them: write less, or repair the slow or missing nodes"
+// Overloaded is a sentence, without its period, about a node that holds or refuses writes.
+const Overloaded = "writes are delayed or refused as overloaded, because they arrive faster than the nodes' links " +
+	"or disks carry them: write less, or repair the slow or missing nodes"
 
 // Resend says why a follower needs another snapshot, and what to do.
 func Resend(c cluster.ResendCause) string {

@@ -3735,8 +3735,10 @@ func (x *CloseSessionResponse) GetRevision() uint64 {
 }
 
 type PipelineRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Operations    []*Operation           `protobuf:"bytes,1,rep,name=operations,proto3" json:"operations,omitempty"`
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Operations []*Operation           `protobuf:"bytes,1,rep,name=operations,proto3" json:"operations,omitempty"`
+	// For how long the message has waited in the client since its operations' timeouts began.
+	WaitedMillis  uint64 `protobuf:"varint,2,opt,name=waited_millis,json=waitedMillis,proto3" json:"waited_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3776,6 +3778,13 @@ func (x *PipelineRequest) GetOperations() []*Operation {
 		return x.Operations
 	}
 	return nil
+}
+
+func (x *PipelineRequest) GetWaitedMillis() uint64 {
+	if x != nil {
+		return x.WaitedMillis
+	}
+	return 0
 }
 
 type PipelineResponse struct {
@@ -3838,7 +3847,11 @@ type Operation struct {
 	Nonce             []byte        `protobuf:"bytes,10,opt,name=nonce,proto3" json:"nonce,omitempty"`
 	Consistency       Consistency   `protobuf:"varint,11,opt,name=consistency,proto3,enum=lockstep.kv.v1.Consistency" json:"consistency,omitempty"`
 	// For a put, as in PutRequest. For a keep-alive, the lease to renew.
-	Lease         uint64 `protobuf:"varint,12,opt,name=lease,proto3" json:"lease,omitempty"`
+	Lease uint64 `protobuf:"varint,12,opt,name=lease,proto3" json:"lease,omitempty"`
+	// For a write: how long its caller waits for the result. The node then spends nothing on a write
+	// whose caller has left. The stream's deadline and server.request-timeout still apply. 0: not
+	// stated.
+	TimeoutMillis uint64 `protobuf:"varint,13,opt,name=timeout_millis,json=timeoutMillis,proto3" json:"timeout_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3953,6 +3966,13 @@ func (x *Operation) GetConsistency() Consistency {
 func (x *Operation) GetLease() uint64 {
 	if x != nil {
 		return x.Lease
+	}
+	return 0
+}
+
+func (x *Operation) GetTimeoutMillis() uint64 {
+	if x != nil {
+		return x.TimeoutMillis
 	}
 	return 0
 }
@@ -5731,13 +5751,14 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x13CloseSessionRequest\x12\x18\n" +
 	"\asession\x18\x01 \x01(\x04R\asession\"2\n" +
 	"\x14CloseSessionResponse\x12\x1a\n" +
-	"\brevision\x18\x01 \x01(\x04R\brevision\"R\n" +
+	"\brevision\x18\x01 \x01(\x04R\brevision\"w\n" +
 	"\x0fPipelineRequest\x129\n" +
 	"\n" +
 	"operations\x18\x01 \x03(\v2\x19.lockstep.kv.v1.OperationR\n" +
-	"operationsJ\x04\b\x0f\x10\x10\"M\n" +
+	"operations\x12#\n" +
+	"\rwaited_millis\x18\x02 \x01(\x04R\fwaitedMillisJ\x04\b\x0f\x10\x10\"M\n" +
 	"\x10PipelineResponse\x129\n" +
-	"\aresults\x18\x01 \x03(\v2\x1f.lockstep.kv.v1.OperationResultR\aresults\"\xa3\x03\n" +
+	"\aresults\x18\x01 \x03(\v2\x1f.lockstep.kv.v1.OperationResultR\aresults\"\xca\x03\n" +
 	"\tOperation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x121\n" +
 	"\x04kind\x18\x02 \x01(\x0e2\x1d.lockstep.kv.v1.OperationKindR\x04kind\x12\x10\n" +
@@ -5751,7 +5772,8 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x05nonce\x18\n" +
 	" \x01(\fR\x05nonce\x12=\n" +
 	"\vconsistency\x18\v \x01(\x0e2\x1b.lockstep.kv.v1.ConsistencyR\vconsistency\x12\x14\n" +
-	"\x05lease\x18\f \x01(\x04R\x05lease\"\xf3\x03\n" +
+	"\x05lease\x18\f \x01(\x04R\x05lease\x12%\n" +
+	"\x0etimeout_millis\x18\r \x01(\x04R\rtimeoutMillis\"\xf3\x03\n" +
 	"\x0fOperationResult\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04code\x18\x02 \x01(\rR\x04code\x12.\n" +

@@ -59,6 +59,9 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 	hinted := a.Hinted && !op.isPinned() && c.target.followHint(now, a.Leader, a.Term, a.Outcome == Done)
 	if a.Outcome == Done {
 		c.done[op.Kind]++
+		if op.Kind == Write && attempt == op.attempt {
+			c.wroteAt[op.lastNode] = now
+		}
 		c.target.markAlive(op.lastNode)
 		c.noteOwnCluster(op.lastNode)
 		return c.handleDone(now, random, op, &a)
@@ -73,6 +76,9 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 		op.markRefused(a.Reason)
 	}
 	leave := a.Reason.Next() == outcome.Elsewhere || timedOut
+	if timedOut || a.Reason == ReasonNoAnswer {
+		leave = !c.isQueued(now, op)
+	}
 	// Overload begins no series of failures, but continues one: the queue of a node that can't
 	// forward fills with the attempts that have failed.
 	stillFails := a.Reason == ReasonOverloaded && op.sentAt < c.redials[op.lastNode].failingUntil

@@ -152,10 +152,12 @@ type Client struct {
 	// promptSentAt has, for each node, the send time of the last attempt that succeeded quickly
 	// (within Config.AttemptTime/promptFraction), which shows that the link was not congested.
 	promptSentAt [NodesMax]int64
-	comparison   comparison
-	identity     identity
-	redials      [NodesMax]redial
-	done         [Write + 1]uint64 // number of successful attempts, by Kind
+	// wroteAt has, for each node, when it last completed a write.
+	wroteAt    [NodesMax]int64
+	comparison comparison
+	identity   identity
+	redials    [NodesMax]redial
+	done       [Write + 1]uint64 // number of successful attempts, by Kind
 }
 
 // New returns a client that has sent nothing yet, or an error that names the invalid setting.
@@ -251,7 +253,7 @@ func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
 		if op.mayWrite() && !unsent {
 			op.markUnknown(ReasonNoAnswer)
 		}
-		if c.hasWaitedLong(now, op) {
+		if c.hasWaitedLong(now, op) && !c.isQueued(now, op) {
 			c.noteFailure(now, op, ReasonNoAnswer)
 			c.avoidLastNode(now, op)
 		}
@@ -272,6 +274,15 @@ func (c *Client) avoidLastNode(now int64, op *Operation) {
 // hasWaitedLong reports whether the current attempt has waited long enough to suspect its node.
 func (c *Client) hasWaitedLong(now int64, op *Operation) bool {
 	return now-op.sentAt >= c.config.AttemptTime/4
+}
+
+// isQueued reports whether the current attempt at a write has waited long only because of other
+// writes: its node has completed one in the second half of that wait. Another node would be no
+// faster, so the client stays. Its next attempt then joins this one there, at no cost to the links
+// between the nodes. An urgent operation still tries another node.
+func (c *Client) isQueued(now int64, op *Operation) bool {
+	isCommitting := c.wroteAt[op.lastNode] > op.sentAt+(now-op.sentAt)/2
+	return op.Kind == Write && !op.Urgent && c.hasWaitedLong(now, op) && isCommitting
 }
 
 // Close makes the client refuse all later operations. It returns the session that the caller should

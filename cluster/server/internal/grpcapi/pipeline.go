@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"net/netip"
 	"slices"
 	"sync"
@@ -213,6 +214,7 @@ func (p *pipeline) admitPart(ops []operationRequest, excess bool) error {
 	for i := range ops {
 		bytes += len(ops[i].key) + len(ops[i].value)
 	}
+	receivedAt := p.s.Backend.Now()
 	busy := p.awaitOpenGate(ops)
 	refusal, err := p.reserve(len(ops), bytes)
 	if err != nil {
@@ -221,7 +223,7 @@ func (p *pipeline) admitPart(ops []operationRequest, excess bool) error {
 	m := p.s.Metrics
 	m.Inflight[service.OverPipeline].Add(float64(len(ops)))
 	m.ReceivedBytes[service.OverPipeline].Add(float64(bytes))
-	arrived := arrival{p: p, at: time.Now(), accepted: refusal != service.FailStopping}
+	arrived := arrival{p: p, at: time.Now(), receivedAt: receivedAt, accepted: refusal != service.FailStopping}
 	if refusal = cmp.Or(refusal, busy); excess {
 		refusal = service.Invalid(fmt.Sprintf("a message holds at most %d operations", p.s.MessageOperationsMax))
 	}
@@ -256,6 +258,8 @@ type arrival struct {
 	p        *pipeline
 	at       time.Time
 	accepted bool // see operation.accepted
+	// receivedAt is the node's time before the message waited for capacity.
+	receivedAt int64
 }
 
 func (a *arrival) newOperation(q *operationRequest) *operation {
@@ -357,6 +361,10 @@ func (p *pipeline) submit(ops []operationRequest, arrived *arrival) {
 			o.Kind, o.Get = service.Read, true
 		}
 		o.DeadlineNanos = deadline
+		if o.Kind == service.Write && q.timeoutMillis != 0 {
+			timeout := time.Duration(min(q.timeoutMillis, math.MaxInt32)) * time.Millisecond
+			o.DeadlineNanos = min(deadline, arrived.receivedAt+int64(timeout))
+		}
 		if s.Tracer != nil {
 			o.Trace = s.startRootTrace(o.method)
 		}

@@ -24,6 +24,7 @@ type operationRequest struct {
 	key, value                      []byte // a get has no value
 	conditionRevision, lease        uint64
 	session, sequence, acknowledged uint64
+	timeoutMillis                   uint64 // without PipelineRequest.waited_millis
 }
 
 // pipelineRequest mirrors kvpb.PipelineRequest. It takes its memory from a pool only when a message
@@ -74,18 +75,31 @@ func countOperations(b []byte, most int) (n int) {
 func (m *pipelineRequest) unmarshal(b []byte, fieldsMax int) error {
 	m.reset()
 	f := protofield.NewReader(b)
+	waitedMillis := uint64(0)
 	for fields := 0; f.Next(); fields++ {
 		if fields == fieldsMax {
 			return fmt.Errorf("the message holds far more than the %d operations that it may", fieldsMax/excessFactor)
 		}
-		if f.Tag != 1<<3|protofield.Bytes {
-			continue
-		}
-		if err := m.add().unmarshal(f.Bytes); err != nil {
-			return err
+		switch f.Tag {
+		case 1<<3 | protofield.Bytes:
+			if err := m.add().unmarshal(f.Bytes); err != nil {
+				return err
+			}
+		case 2<<3 | protofield.Varint:
+			waitedMillis = f.Varint
 		}
 	}
+	m.shortenTimeouts(waitedMillis)
 	return f.Err
+}
+
+// shortenTimeouts takes the message's wait in the client from the timeouts that are stated.
+func (m *pipelineRequest) shortenTimeouts(waitedMillis uint64) {
+	for i := range *m.operations {
+		if q := &(*m.operations)[i]; q.timeoutMillis != 0 {
+			q.timeoutMillis -= min(waitedMillis, q.timeoutMillis-1)
+		}
+	}
 }
 
 func (q *operationRequest) unmarshal(b []byte) error {
@@ -117,6 +131,8 @@ func (q *operationRequest) unmarshal(b []byte) error {
 			q.consistency = kvpb.Consistency(f.Varint)
 		case 12<<3 | protofield.Varint:
 			q.lease = f.Varint
+		case 13<<3 | protofield.Varint:
+			q.timeoutMillis = f.Varint
 		}
 	}
 	if q.hasNonce = len(nonce) == kv.NonceBytes; q.hasNonce {
