@@ -20,7 +20,7 @@
 //     unchanged until Done has run.
 //   - A key is the bytes after /v1/ in the request target, percent-decoded once and never cleaned.
 //   - Options bound everything that a client can make grow, and a client that reaches a bound gets
-//     an error that names it.
+//     an error that names it. The log and the status name a bound that all clients share.
 //   - No key or value appears in a metric label, or in a log line at level info or above.
 //
 // The memory budgets rely on details of grpc-go. Read grpc_assumptions_test.go before upgrading it.

@@ -346,7 +346,7 @@ func TestInflightBytes(t *testing.T) {
 	eventually(t, "the first is queued", func() bool { return g.node.queued() == 1 })
 	r, body := g.send("PUT /v1/b", "", strings.Repeat("v", 16))
 	require.Equal(t, 429, r.StatusCode, body)
-	r, body = g.raw("PUT /v1/b HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n9\r\nvvvvvvvvv\r\n0\r\n\r\n")
+	r, body = g.raw("PUT /v1/b HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nb\r\nvvvvvvvvvvv\r\n0\r\n\r\n")
 	require.Equal(t, 429, r.StatusCode, body)
 	g.node.hold(false)
 	require.Equal(t, 201, <-answer)

@@ -66,8 +66,9 @@ func TestSlowListsLeaveRoomForWrites(t *testing.T) {
 
 func TestReadsAreRefusedBeforeWrites(t *testing.T) {
 	own, _ := startWithKeys(t, 1, 1)
-	readers := admission.Hold{Quota: own.Calls, ReadOnly: true}
-	for readers.Grow(16 << 10) {
+	for fits := true; fits; { // on a connection each, so that they use up the reserve too
+		reader := admission.Hold{Quota: own.Calls, Connection: new(admission.Connection), ReadOnly: true}
+		fits = reader.Grow(16 << 10)
 	}
 	client := kvpb.NewKVClient(own.dial())
 	_, err := client.Range(t.Context(), prefixed("k"))

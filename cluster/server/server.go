@@ -143,6 +143,9 @@ func (s *Server) limitConnections(
 		m.ConnectionsRefused.WithLabelValues(name))
 	limited.EvictsIdle, limited.WriteTimeout = true, writeTimeout
 	limited.Headers, limited.HeadersQuota = s.service.Anonymous, s.headers
+	if name != "admin" { // its limit is no setting, and clients don't use it
+		s.service.AddPort(name, limited)
+	}
 	return limited
 }
 

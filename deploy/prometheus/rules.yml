@@ -212,8 +212,8 @@ groups:
       # - `disk_full`: see [LockstepDiskFull](#lockstepdiskfull).
       # - `leases_full`: see [LockstepLeasesNearLimit](#lockstepleasesnearlimit).
       # - `request_keys_full`: see [LockstepRequestKeysNearLimit](#locksteprequestkeysnearlimit).
-      # - `watchers_full`: look for a client that leaks watches, give the node more memory, or raise
-      #   `server.watchers-max`.
+      # - `watchers_full`: `lockstep status` names the client with the most watches. Repair that
+      #   client if it leaks them, give the node more memory, or raise `server.watchers-max`.
       - alert: LockstepErrors
         expr: >-
           sum by (namespace, job) (rate(lockstep_request_failures_total{reason=~"no_leader|overloaded|data_full|disk_full|request_keys_full|leases_full|watchers_full|outcome_unknown|deadline"}[5m]))

@@ -45,6 +45,8 @@ type Reading struct {
 	Settings []Setting
 	// ConfigWarnings are sentences about settings that an operator should change.
 	ConfigWarnings []string
+	// LimitWarnings are sentences, without their periods, about limits that clients have reached.
+	LimitWarnings []string
 	// Still turns off the automatic refresh of the page.
 	Still bool
 }

@@ -108,7 +108,7 @@ func (r *Reading) warnings(nodes []memberRow) (list []string) {
 	if answering < voters && answering == voters/2+1 {
 		list = append(list, "if one more voter fails, writes and linearizable reads stop until one is back.")
 	}
-	for _, warning := range statustext.Warnings(&r.Status, r.DataBytes) {
+	for _, warning := range append(statustext.Warnings(&r.Status, r.DataBytes), r.LimitWarnings...) {
 		list = append(list, warning+".")
 	}
 	return append(list, r.ConfigWarnings...)

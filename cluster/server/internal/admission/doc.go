@@ -8,7 +8,8 @@
 // # What a caller can make a node hold
 //
 // M is the node's memory limit. Each item has its bound, and what happens there. Keep-alives and
-// operators' calls may exceed a Quota by a quarter.
+// operators' calls may exceed a Quota by a quarter. Connections that hold little of a Quota may use
+// its reserve of a tenth; all reserves together are less than M/50.
 //
 //   - Connections, of 20 to 35 KiB and more with TLS: one for each MiB of M on each port, at most
 //     8,192. A new one replaces an idle one, or is closed.
@@ -25,7 +26,7 @@
 //   - Calls that wait at the Gate: they count as calls or connections, and are refused after 1 s.
 //   - Logins and messages that wait for the RateLimiter: 1,024, a login for 1 s. They are refused.
 //   - Requests without a response: one for each 16 KiB of M, at most 65,536, and their bytes M/12,
-//     from 16 to 256 MiB. Further ones are refused.
+//     from 16 to 256 MiB. Further ones are refused, small ones after a tenth more of those bytes.
 //   - Operations of pipelines, until their results are sent: M/32. The next message waits, and
 //     clients that don't read are dropped.
 //   - Watches (8 KiB each, 16 KiB with their own call), streams, and calls that wait for a lock:
@@ -50,6 +51,7 @@
 //
 // # Rejected alternatives
 //
-//   - Fairness between clients: behind a proxy, all have one address.
+//   - Equal shares for clients: behind a proxy, all have one address. And a single client, such as
+//     Kubernetes, may rightly need an entire quota.
 //   - Reserving while a request arrives: half-finished requests would wait for each other.
 package admission

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 	"github.com/prometheus/client_golang/prometheus"
 )
@@ -32,6 +33,7 @@ type Listener struct {
 	// are nil; see TrackHeaders.
 	Headers      *Budget
 	HeadersQuota *Quota
+	OnFull       func() // called whenever a new connection is refused; may be nil
 	open         prometheus.Gauge
 	refused      prometheus.Counter
 
@@ -59,6 +61,9 @@ func (l *Listener) Accept() (net.Conn, error) {
 		if l.count.Add(1) > l.max && !l.evictIdle(time.Now()) {
 			l.count.Add(-1)
 			l.refused.Inc()
+			if l.OnFull != nil {
+				l.OnFull()
+			}
 			c.Close()
 			continue
 		}
@@ -73,6 +78,25 @@ func (l *Listener) Accept() (net.Conn, error) {
 		}
 		return kept, nil
 	}
+}
+
+// Use returns the number of connections that a new one can't replace, and the bound.
+func (l *Listener) Use() (used, limit int64) {
+	now := time.Now()
+	for key := range l.connections.Range {
+		if !key.(*Connection).isIdle(now) {
+			used++
+		}
+	}
+	return used, l.max
+}
+
+// HeldBy returns 1 for a connection of this listener, and otherwise 0.
+func (l *Listener) HeldBy(c *Connection) int64 {
+	if c.listener != l {
+		return 0
+	}
+	return 1
 }
 
 // unsentBytesMax bounds what waits in the kernel for a client that reads slowly. By default that is
@@ -97,7 +121,7 @@ func (l *Listener) evictIdle(now time.Time) bool {
 	unused := map[client][]*Connection{}
 	l.connections.Range(func(key, _ any) bool {
 		c := key.(*Connection)
-		if !c.IsBusy() && now.UnixNano()-c.idleSince.Load() > int64(idleBeforeEviction) {
+		if c.isIdle(now) {
 			unused[c.client] = append(unused[c.client], c)
 			if len(unused[c.client]) > len(unused[most]) {
 				most = c.client
@@ -128,6 +152,9 @@ type Connection struct {
 	activeRequests atomic.Int64 // complete requests without a response, and streams in use
 	idleSince      atomic.Int64 // when the last request ended, in Unix nanoseconds
 
+	held  [3]atomic.Int64              // bytes of the quotas for calls, streams and operations
+	grant atomic.Pointer[access.Grant] // see SetCaller
+
 	writer atomic.Pointer[Claim] // gets the progress of writes, during Transfer.WriteChunk
 
 	// See http_headers.go.
@@ -149,6 +176,10 @@ func (c *Connection) EndRequest() {
 
 // IsBusy reports whether a request is being answered on the connection.
 func (c *Connection) IsBusy() bool { return c.activeRequests.Load() > 0 }
+
+func (c *Connection) isIdle(now time.Time) bool {
+	return !c.IsBusy() && now.UnixNano()-c.idleSince.Load() > int64(idleBeforeEviction)
+}
 
 type connectionKey struct{}
 

@@ -49,7 +49,7 @@ func (x *exchange) invoke(route route) {
 	if err == nil {
 		err = x.s.Invoke(ctx, grpcapi.GatewayCall{
 			FullMethod: route.fullMethod, Headers: metadataOf(x.r.Header), Peer: x.conn.RemoteAddr(), TLS: x.conn.TLS,
-			Leaving: &x.download.Claim, Messages: x,
+			Leaving: &x.download.Claim, Messages: x, Connection: admission.ConnectionOf(x.r),
 		})
 	}
 	if status.Code(err) == codes.Canceled && ctx.Err() == context.DeadlineExceeded {

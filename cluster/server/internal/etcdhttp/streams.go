@@ -30,7 +30,7 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer hold.Close()
 	route, isRoute := routeOf(r.URL.Path)
 	method, served := service.MethodOf(route.fullMethod), false
-	switch s.InitHold(&hold, method); {
+	switch s.InitHold(&hold, method, conn); {
 	case !isRoute || method.IsPublic():
 		anonymous.Release(bytes)
 		s.serve(w, r)

@@ -88,6 +88,7 @@ func (s *Server) authorizeCall(ctx context.Context, c *callState) error {
 		presented := credentialsOf(ctx)
 		c.grant = s.Access.Of(presented)
 		o.Grant, o.Certificate = c.grant, presented.Certificate
+		c.hold.Connection.SetCaller(c.grant)
 	}
 	return s.fail(ctx, s.Admit(o, peerAddress(ctx), nil, time.Now()))
 }

@@ -124,7 +124,7 @@ func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context,
 		budget = s.Anonymous
 	}
 	c.claim.Init(budget, c, f)
-	s.InitHold(&c.hold, k)
+	s.InitHold(&c.hold, k, f.client)
 	f.openStream(c)
 	f.fresh = c
 	f.callsOpened.Add(1)

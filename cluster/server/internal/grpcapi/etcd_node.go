@@ -41,7 +41,7 @@ func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluste
 		return cluster.Reply{}, etcd.Invalid(s.withLongKeysAdvice(c, err))
 	}
 	if call := callOf(ctx); call.method == service.MethodKeepAlive { // each renewal has a goroutine
-		renewal := admission.Hold{Quota: s.Calls, Urgent: true}
+		renewal := admission.Hold{Quota: s.Calls, Connection: call.hold.Connection, Urgent: true}
 		defer renewal.Close()
 		if !renewal.Grow(callBytes / 2) {
 			return cluster.Reply{}, s.fail(ctx, service.QuotaFull(s.Calls))
@@ -162,7 +162,7 @@ type etcdWatcher struct {
 }
 
 func (n etcdNode) Watch(ctx context.Context, r watch.Request) (etcd.Watcher, error) {
-	w, first, f := n.s.BeginWatch(ctx, n.s.newCaller(ctx), r)
+	w, first, f := n.s.BeginWatch(ctx, n.s.newCaller(ctx), callOf(ctx).hold.Connection, r)
 	if f == service.FailClientGone {
 		return nil, context.Canceled
 	}

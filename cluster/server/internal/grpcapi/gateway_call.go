@@ -22,6 +22,7 @@ type GatewayCall struct {
 	FullMethod string
 	Headers    metadata.MD
 	Peer       net.Addr
+	Connection *admission.Connection
 	TLS        *tls.ConnectionState // nil without TLS
 	Leaving    *admission.Claim     // on which handlers reserve memory for the response
 	Messages   GatewayMessages
@@ -81,7 +82,7 @@ func (s *Server) Invoke(ctx context.Context, g GatewayCall) error {
 		s:       s, method: k, transport: service.OverEtcd, began: time.Now(), headers: g.Headers,
 		gateway: &g, etcdMetrics: s.Metrics.Etcd.Method(k, g.FullMethod),
 	}
-	s.InitHold(&c.hold, k)
+	s.InitHold(&c.hold, k, g.Connection)
 	defer c.hold.Close()
 	c.etcdMetrics.CountStarted()
 	err := s.authorizeCall(c, c)

@@ -134,6 +134,7 @@ func (s *Server) servePipeline(stream pipelineStream) error {
 		capacityFreed: make(chan struct{}, 1), readerDone: make(chan struct{})}
 	p.backlog.Init(s.Leaving, c.sender(), c.conn)
 	p.hold.Quota, p.hold.Urgent = s.Operations, c.method == service.MethodKeepAlive
+	p.hold.Connection = c.hold.Connection
 	defer p.close()
 	go p.readLoop()
 	return p.writeLoop()
@@ -295,7 +296,7 @@ func (p *pipeline) reserve(n, bytes int) (refusal *service.Failure, err error) {
 				p.accepted += n
 			}
 		}
-		gone := p.handlerReturned
+		gone, held := p.handlerReturned, p.bytes
 		p.mu.Unlock()
 		switch {
 		case gone:
@@ -304,7 +305,7 @@ func (p *pipeline) reserve(n, bytes int) (refusal *service.Failure, err error) {
 			// queueResult releases the bytes of refused operations too
 			p.s.Admission.Bytes().Take(int64(bytes))
 			return service.FailStopping, nil
-		case fits && !p.s.Admission.Bytes().Reserve(int64(bytes)):
+		case fits && !p.s.ReserveInflight(int64(bytes), int64(held)):
 			p.s.Admission.Bytes().Take(int64(bytes))
 			return service.FailOverloaded, nil
 		case fits:

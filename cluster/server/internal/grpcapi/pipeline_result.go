@@ -119,6 +119,7 @@ func (o *operation) outcome() *service.Failure {
 func (b *responseBatch) describeFailure(f *service.Failure, o *operation) *operationFailure {
 	s := b.p.s
 	s.Metrics.CountFailure(f)
+	s.RaiseAlarm(f)
 	r := &operationFailure{code: uint32(f.Code), reason: f.Reason, message: statusMessage(f.Title, s.FailureDetail(f))}
 	if !f.NeedsLeaderHint() {
 		return r

@@ -6,6 +6,7 @@ import (
 	"net/netip"
 
 	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
@@ -29,6 +30,7 @@ func (x *exchange) authorize(key []byte) bool {
 	if x.s.Access != nil {
 		presented := CredentialsOf(x.r)
 		x.Grant, x.Certificate = x.s.Access.Of(presented), presented.Certificate
+		admission.ConnectionOf(x.r).SetCaller(x.Grant)
 	}
 	from, _ := netip.ParseAddrPort(x.r.RemoteAddr) // zero for a request without a connection
 	f := x.s.Admit(x.Origin, from.Addr(), key, x.start)

@@ -131,7 +131,7 @@ func (x *exchange) dispatch() {
 	for _, r := range matched {
 		if r.verb == x.r.Method {
 			x.Method, x.pathID, x.Hold = r.method, id, &x.hold
-			x.s.InitHold(x.Hold, x.Method)
+			x.s.InitHold(x.Hold, x.Method, admission.ConnectionOf(x.r))
 			if x.enter() && (r.hasKeys || x.authorize(nil) && x.checkOrigin()) {
 				r.serve(x)
 			}

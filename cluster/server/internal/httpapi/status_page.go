@@ -53,7 +53,7 @@ func (s *Server) readStatus(r *http.Request) statuspage.Reading {
 		HistoryAge: time.Duration(m.HistoryMillis()) * time.Millisecond, HistoryAdvice: s.HistoryAdvice(),
 		HistoryComplete: service.IsHistoryComplete(m), ConfigWarnings: s.Warnings, Waiting: s.WaitReason(),
 		EtcdAddresses: etcd, HTTPURL: s.httpURL(r), Still: r.URL.Query().Has("still"),
-		Recovers: s.IsRecovering(),
+		Recovers: s.IsRecovering(), LimitWarnings: s.LimitWarnings(time.Now()),
 	}
 }
 

@@ -139,7 +139,7 @@ func (c *Call) submit(ctx context.Context) cluster.Reply {
 // Reserve takes bytes of Options.InflightBytesMax until the call is released.
 func (c *Call) Reserve(bytes int) *Failure {
 	s := c.Service
-	if bytes > 0 && !s.Admission.Bytes().Reserve(int64(bytes)) {
+	if bytes > 0 && !s.ReserveInflight(int64(bytes), c.reservedBytes+int64(bytes)) {
 		return FailOverloaded.WithDetail(fmt.Sprintf(
 			"the requests in progress hold their limit of %d bytes (a part of memory-limit)", s.InflightBytesMax))
 	}

@@ -255,6 +255,7 @@ func ReasonName(r kvpb.Reason) string { return strings.TrimPrefix(r.String(), "R
 // leader if that can help the caller, otherwise nil.
 func (s *Service) RecordFailure(o Origin, f *Failure) *kvpb.LeaderHint {
 	s.Metrics.CountFailure(f)
+	s.RaiseAlarm(f)
 	s.Log.Failure(o, f)
 	if !f.NeedsLeaderHint() {
 		return nil

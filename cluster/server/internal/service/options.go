@@ -102,10 +102,13 @@ type Options struct {
 	// Limits are the replicated limits that a state without any starts with. Default
 	// kv.DefaultLimits.
 	Limits kv.Limits
-	// PendingMax and DiskReserveBytes repeat limits of the backend, only so that refusals can name
-	// them.
+	// PendingMax, WatchersMax and DiskReserveBytes repeat limits of the backend, only so that
+	// refusals and warnings can name them.
 	PendingMax       int
+	WatchersMax      int
 	DiskReserveBytes int64
+	// Pending returns the number of requests that count against PendingMax. Default: always 0.
+	Pending func() int
 
 	// HeaderBytesMax bounds a request's line and headers, on HTTP and gRPC. Default 32 KiB, and at
 	// least enough for a key of KeyBytesMax with every byte escaped. A larger request gets 431.
@@ -147,7 +150,7 @@ type Options struct {
 	MemoryLimit int64
 	// InflightBytesMax bounds the keys and values of all requests that have arrived and have no
 	// outcome yet. Default 256 MiB, and at least ten requests of the largest size. Further requests
-	// are refused as overloaded.
+	// are refused as overloaded, small ones after a tenth more.
 	InflightBytesMax int64
 	// ReceivingBytesMax is the budget for requests that have not arrived completely, counted after
 	// decompression. Default 64 MiB, at least ten requests of the largest size. Large requests wait
@@ -199,6 +202,9 @@ func (o Options) WithDefaults() Options {
 	store := kv.Options{}.WithDefaults()
 	o.KeyBytesMax = cmp.Or(o.KeyBytesMax, store.KeyBytesMax)
 	o.ValueBytesMax = cmp.Or(o.ValueBytesMax, store.ValueBytesMax)
+	if o.Pending == nil {
+		o.Pending = func() int { return 0 }
+	}
 	o.SessionWindow = cmp.Or(o.SessionWindow, store.SessionWindow)
 	o.HeaderBytesMax = cmp.Or(o.HeaderBytesMax, max(32<<10, 3*o.KeyBytesMax+HeaderBytesSlack))
 	o.HeadersMax = cmp.Or(o.HeadersMax, 128)

@@ -31,13 +31,29 @@ func (s *Service) Enter(ctx context.Context) *Failure {
 
 // InitHold prepares the hold of a call. Calls that may last have a quota of their own, so that they
 // can't crowd out short ones.
-func (s *Service) InitHold(h *admission.Hold, m Method) {
-	h.Quota = s.Calls
+func (s *Service) InitHold(h *admission.Hold, m Method, from *admission.Connection) {
+	h.Quota, h.Connection = s.Calls, from
 	if m.IsLongLived() && m != MethodList {
 		h.Quota = s.Streams
 	}
 	h.Urgent = methods[m].flags&urgent != 0
 	h.ReadOnly = h.Quota == s.Calls && methods[m].role == access.Read && m != MethodTxn
+}
+
+// ReserveInflight takes bytes of Options.InflightBytesMax, and reports whether they fit. held is
+// what the call or stream then has. If that is little, it may exceed the limit by a tenth, as with
+// the reserve of a quota.
+func (s *Service) ReserveInflight(bytes, held int64) bool {
+	budget := s.Admission.Bytes()
+	if budget.Reserve(bytes) {
+		return true
+	}
+	s.raise(s.inflight)
+	if held > admission.SmallBytesMax || budget.Used()+bytes > s.InflightBytesMax+s.InflightBytesMax/10 {
+		return false
+	}
+	budget.Take(bytes)
+	return true
 }
 
 // QuotaFull refuses a call that does not fit into a quota.

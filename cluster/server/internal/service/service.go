@@ -38,6 +38,10 @@ type Service struct {
 	// of calls that may last, such as those that wait for a lock. Operations is for those of
 	// pipelines.
 	Calls, Streams, Operations *admission.Quota
+
+	alarms   []*alarm // apart from those of ports
+	inflight *alarm   // that of Options.InflightBytesMax
+	ports    sync.Map // the alarm of each *admission.Listener for clients
 }
 
 // New returns a Service for valid options that have their defaults. It fails if one of its metrics
@@ -64,8 +68,9 @@ func New(o Options) (*Service, error) {
 	s.Anonymous = admission.NewBudget("calls without a token", anonymous, o.BodyTimeout, grace)
 	s.Leaving = admission.NewBudget("unsent responses", o.SendingBytesMax, o.BodyTimeout, grace)
 	s.Calls = &admission.Quota{Holders: "the calls in progress", Limit: memory / 16, Gate: s.Gate}
-	s.Streams = &admission.Quota{Holders: "watches and other long calls", Limit: memory / 12}
-	s.Operations = &admission.Quota{Holders: "the operations of pipelines", Limit: memory / 32}
+	s.Streams = &admission.Quota{Holders: "watches and other long calls", Limit: memory / 12, Index: 1}
+	s.Operations = &admission.Quota{Holders: "the operations of pipelines", Limit: memory / 32, Index: 2}
+	s.initAlarms()
 	s.Admission.AllowLongKeys(s.MayHoldLongKeys)
 	s.Log = newRequestLog(o.Logger, s.NodeID, time.Now())
 	if o.Access != nil {

@@ -29,6 +29,12 @@ type WatchRegistry struct {
 	stopped bool
 }
 
+func (w *WatchRegistry) count() int {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return len(w.open)
+}
+
 // Watch is a client's open watch. One goroutine uses it, apart from the WatchRegistry.
 type Watch struct {
 	s       *Service
@@ -127,13 +133,14 @@ func (w *WatchRegistry) Collect(out chan<- prometheus.Metric) {
 
 // BeginWatch starts a watch and returns its first batch, which has the revision at which it starts.
 // The caller must close the watch.
-func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller,
+func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller, from *admission.Connection,
 	r watch.Request) (*Watch, *watch.Batch, *Failure) {
 	if detail := s.Admission.InvalidRange(&kv.Range{Key: r.Key, End: r.End}); detail != "" {
 		return nil, nil, Invalid(detail)
 	}
 	w := &Watch{s: s, caller: caller, key: r.Key, rangeEnd: r.End, from: r.From}
-	if s.InitHold(&w.hold, MethodWatch); !w.hold.Grow(watchBytes + watchKeyCopies*int64(len(r.Key)+len(r.End))) {
+	s.InitHold(&w.hold, MethodWatch, from)
+	if !w.hold.Grow(watchBytes + watchKeyCopies*int64(len(r.Key)+len(r.End))) {
 		return nil, nil, WatchersFull(w.hold.Quota)
 	}
 	w.ctx, w.cancel = context.WithCancelCause(ctx)

@@ -399,8 +399,8 @@ minutes of old revisions can be read: "all" if none has been compacted, and "?" 
 not report it. ENGINE is the node's Raft library. A narrow terminal gets the table in two parts.
 
 Warnings below the table say why a node is not ready, and how far its snapshot has arrived. They
-also name a leader that commits nothing or is overloaded, a full disk or store, and each node that
-is slow or being replaced.
+also name a leader that commits nothing or is overloaded, a full disk or store, a limit that
+clients have used up, and each node that is slow or being replaced.
 
 The command exits with code 69 if no node responds, and with code 1 if no node knows a leader, the
 addresses in --endpoint belong to different clusters, or a node reports a contradiction: evidence
