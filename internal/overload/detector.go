@@ -39,7 +39,7 @@ type detector struct {
 	// leave.
 	episodeEnd int64
 
-	// These fields describe the wasted writes, until forgetAt.
+	// These fields describe the wasted writes, until forgetAt. That is 0 before the first episode.
 	forgetAt int64
 	hangUp   int64 // the highest age at which a caller has left before its timeout
 	timeout  int64 // the longest timeout that has passed
@@ -67,7 +67,7 @@ func (d *detector) noteWait(now, waited int64) {
 // observe records that a write is still queued, and starts an episode if it would soon be wasted.
 func (d *detector) observe(now, arrived int64) {
 	d.noteWait(now, now-arrived)
-	if now < d.forgetAt && arrived >= d.episodeEnd && now-arrived >= d.waitMax {
+	if d.remembers(now) && arrived >= d.episodeEnd && now-arrived >= d.waitMax {
 		d.episodeEnd = now + episodeNanos
 	}
 }
@@ -77,17 +77,18 @@ func (d *detector) Abandoned(now, waited, age, timeout int64) {
 	if waited < WaitNanos || now-d.sentAt >= pauseNanos {
 		return
 	}
-	if d.wastedAt == 0 || now-d.wastedAt >= wasteGapNanosMax {
+	isFirst := d.wastedAt == 0 || now-d.wastedAt >= wasteGapNanosMax
+	if isFirst {
 		d.graceEnd = now + graceNanos
 	}
-	d.wastedAt = now
-	if recent := d.episodeEnd != 0 && now < d.episodeEnd+memoryNanos; !recent && now < d.graceEnd {
+	if !d.remembers(now) && (isFirst || d.forgetAt != 0) {
+		d.forgetAt, d.hangUp, d.timeout, d.waitMax = 0, 0, 0, waitNanosMax
+	}
+	d.wastedAt, d.waitMax = now, min(d.waitMax, max(WaitNanos, waited-marginNanos))
+	hadEpisode := d.episodeEnd != 0 && now < d.episodeEnd+memoryNanos
+	if !hadEpisode && now < d.graceEnd {
 		return
 	}
-	if now >= d.forgetAt {
-		d.hangUp, d.timeout, d.waitMax = 0, 0, waitNanosMax
-	}
-	d.waitMax = min(d.waitMax, max(WaitNanos, waited-marginNanos))
 	// Only a more patient caller renews the memory. Otherwise an impatient client could keep the
 	// long timeout of an earlier overload in force permanently.
 	switch expired := age >= timeout-marginNanos; {
@@ -107,6 +108,8 @@ func (d *detector) Overloaded(now int64) bool { return d.isInEpisode(now, now-re
 func (d *detector) isInEpisode(now, arrived int64) bool {
 	return d.episodeEnd != 0 && arrived < d.episodeEnd && !d.isCalm(now)
 }
+
+func (d *detector) remembers(now int64) bool { return d.forgetAt != 0 && now < d.forgetAt }
 
 func (d *detector) isCalm(now int64) bool { return now-d.lateAt >= calmNanos }
 
