@@ -391,7 +391,8 @@ func TestARenewalOvertakesAndIsNotBackdated(t *testing.T) {
 	refresh := kv.Command{Kind: kv.Put, Key: []byte("service"), KeyTTLMillis: 1000 * ttlSeconds}
 	for name, c := range map[string]struct{ first, renewal kv.Command }{
 		"keep-alive": {
-			kv.Command{Kind: kv.GrantLease, Lease: 1, TTLMillis: 1000 * ttlSeconds}, kv.Command{Kind: kv.KeepAlive, Lease: 1},
+			kv.Command{Kind: kv.GrantLease, Lease: 1, TTLMillis: 1000 * ttlSeconds},
+			kv.Command{Kind: kv.KeepAlive, Lease: 1},
 		},
 		"put with a TTL": {refresh, refresh},
 	} {

@@ -42,8 +42,8 @@ type Status struct {
 	// CannotForward is true while the node is not ready because its forwarding link to the leader
 	// is down.
 	CannotForward bool
-	// Overloaded is true while this leader holds or refuses writes that wait for its links or disks.
-	// A driver also sets it while the link on which it forwards writes is overloaded.
+	// Overloaded is true while this leader holds or refuses writes that wait for its links or
+	// disks. A driver also sets it while the link on which it forwards writes is overloaded.
 	Overloaded bool
 	// LeaseUntil is the time, on the clock of EventTick, until which the leader lease lets this
 	// node serve reads locally; 0 if it has no leader lease.

@@ -13,7 +13,8 @@
 // that of the context, or Config.Timeout if the context has none. Operations of all goroutines
 // share one pipeline stream per node, and are sent in batches. Package policy makes the retry
 // decisions. A write that an overloaded cluster keeps refusing fails up to 2 s before its deadline,
-// because a later attempt could not finish in time.
+// because a later attempt could not finish in time. Concurrent writes have no order: under overload
+// the client and the nodes may send later ones first.
 //
 // # Outcomes
 //

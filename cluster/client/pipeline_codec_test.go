@@ -2,6 +2,7 @@ package client
 
 import (
 	"testing"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
@@ -24,14 +25,15 @@ func TestOperationsAreProtobuf(t *testing.T) {
 				consistency:       kvpb.Consistency(rapid.IntRange(0, 1).Draw(t, "consistency")),
 				conditionRevision: number.Draw(t, "revision"), key: bytes.Draw(t, "key"), value: bytes.Draw(t, "value"),
 				session: number.Draw(t, "session"), sequence: number.Draw(t, "sequence"),
-				acknowledged: number.Draw(t, "acknowledged"), nonce: bytes.Draw(t, "nonce")[:0]}
+				acknowledged: number.Draw(t, "acknowledged"), nonce: bytes.Draw(t, "nonce")[:0],
+				timeoutMillis: number.Draw(t, "timeout")}
 			before := len(encoded)
 			encoded = o.appendTo(encoded, id)
 			require.LessOrEqual(t, len(encoded)-before, len(o.key)+len(o.value)+operationOverheadMax)
 			want.Operations = append(want.Operations,
 				&kvpb.Operation{Id: id, Kind: o.kind, Condition: o.condition, Consistency: o.consistency,
 					ConditionRevision: o.conditionRevision, Key: o.key, Value: o.value, Session: o.session,
-					Sequence: o.sequence, Acknowledged: o.acknowledged, Nonce: o.nonce})
+					Sequence: o.sequence, Acknowledged: o.acknowledged, Nonce: o.nonce, TimeoutMillis: o.timeoutMillis})
 		}
 		got := &kvpb.PipelineRequest{}
 		require.NoError(t, proto.Unmarshal(encoded, got))
@@ -43,11 +45,21 @@ func TestOperationsAreProtobuf(t *testing.T) {
 	})
 }
 
+func TestAMessageStatesWhatIsLeftOfItsTimeouts(t *testing.T) {
+	m := message{bytes: new([]byte), began: int64(time.Hour)}
+	o := operation{timeoutMillis: m.timeoutMillis(int64(time.Hour + 5*time.Second))}
+	*m.bytes = o.appendTo(nil, 1)
+	m.finish(int64(time.Hour + 2*time.Second))
+	var got kvpb.PipelineRequest
+	require.NoError(t, proto.Unmarshal(*m.bytes, &got))
+	require.EqualValues(t, 3001, got.Operations[0].TimeoutMillis-got.WaitedMillis)
+}
+
 func TestOperationSlackHolds(t *testing.T) {
 	most := ^uint64(0)
 	o := operation{kind: 5, condition: 3, consistency: 1, conditionRevision: most, session: most, sequence: most,
 		acknowledged: most, nonce: make([]byte, policy.NonceBytes), key: make([]byte, 1<<10),
-		value: make([]byte, 1<<21)}
+		value: make([]byte, 1<<21), timeoutMillis: most}
 	require.LessOrEqual(t, len(o.appendTo(nil, most)), len(o.key)+len(o.value)+operationOverheadMax)
 }
 

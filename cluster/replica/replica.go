@@ -120,7 +120,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 		}
 		r.queueEvent(*e)
 	}
-	r.requests.cancelWrites(b.canceledWrites, now) // before their owners' next requests are accepted
+	r.requests.cancelWrites(b.canceledWrites, now) // before their owners' next requests arrive
 	for i := range b.Requests {
 		r.accept(&b.Requests[i])
 	}

@@ -107,6 +107,7 @@ func (t *requestTable) expired(now int64) []uint64 {
 
 // cancelWrites shortens the deadlines of the writes of these owners. A write keeps its first
 // overload.WaitNanos, since some clients close their connection without waiting for the result.
+// A write that a resend has joined still has a caller.
 func (t *requestTable) cancelWrites(owners map[any]bool, now int64) {
 	for i := uint32(0); i < t.length && len(owners) > 0; i++ {
 		e := t.at(i)

@@ -177,6 +177,25 @@ func TestPipelineTooManyOperationsInAMessage(t *testing.T) {
 	}
 }
 
+func TestAPipelinedWriteStatesItsTimeout(t *testing.T) {
+	g := start(t, nil)
+	p := g.pipeline()
+	g.node.hold(true)
+	began := g.node.Now()
+	require.NoError(t, p.Send(&kvpb.PipelineRequest{WaitedMillis: 1000, Operations: []*kvpb.Operation{
+		{Id: 1, Kind: opPut, Key: []byte("k"), TimeoutMillis: 2000},
+		{Id: 2, Kind: opPut, Key: []byte("k"), TimeoutMillis: 1 << 63},
+		{Id: 3, Kind: opPut, Key: []byte("k")},
+	}}))
+	eventually(t, "they are submitted", func() bool { return g.node.queued() == 3 })
+	g.node.mu.Lock()
+	defer g.node.mu.Unlock()
+	queue := g.node.queue
+	require.GreaterOrEqual(t, queue[0].DeadlineNanos, began+int64(time.Second))
+	require.LessOrEqual(t, queue[0].DeadlineNanos, g.node.Now()+int64(time.Second))
+	require.Equal(t, queue[2].DeadlineNanos, queue[1].DeadlineNanos, "the node's own timeout still applies")
+}
+
 // A stream takes no more than its bound; the client is slowed down, nothing is refused, nothing is
 // lost.
 func TestPipelineBackpressure(t *testing.T) {

@@ -38,6 +38,7 @@ func TestWithDirectLinks(t *testing.T) {
 		"moved peer":     TestAPeerThatMovesOrGoes,
 		"false sender":   TestMessagesInAnothersNameAreRefused,
 		"refusal":        TestARefusedLinkCarriesNothing,
+		"cancellation":   TestACancellationReachesTheLeader,
 		"forwarding":     TestForwardedRequestsAreAnswered,
 		"broken forward": TestARequestWhoseStreamBreaksIsUnknown,
 		"TLS":            TestLinksSpeakTLS,

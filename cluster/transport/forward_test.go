@@ -43,7 +43,11 @@ func TestForwardedRequestsAreAnswered(t *testing.T) {
 	}
 	for _, c := range calls {
 		a.Forward(2, c)
-		require.Equal(t, *c, <-got)
+		received := <-got
+		require.LessOrEqual(t, received.Timeout, c.Timeout, "its wait in the queue has passed")
+		require.Equal(t, c.Timeout > 0, received.Timeout > 0)
+		received.Timeout = c.Timeout
+		require.Equal(t, *c, received)
 	}
 	eventually(t, "all are answered", func() bool { return len(a.replies()) == 3 })
 	require.Equal(t, cluster.Reply{ID: 11, Outcome: cluster.Done, Leader: 2, Index: 8,
@@ -51,6 +55,24 @@ func TestForwardedRequestsAreAnswered(t *testing.T) {
 			Status: kv.ConditionFailed, Existed: true, Replayed: true, Revision: 1, CreateRevision: 2, ModRevision: 3,
 			Version: 4, Session: 5,
 		}}, a.replies()[0])
+}
+
+func TestACancellationReachesTheLeader(t *testing.T) {
+	noLeaks(t)
+	a, b := newEndpoint(t, 1), newEndpoint(t, 2)
+	arrived := make(chan struct{})
+	b.forwarded = func(calls []Call, answers *Answers) {
+		for _, c := range calls {
+			answers.OnCancel(c.ID, func() { answers.Answer(cluster.Reply{ID: c.ID, Outcome: cluster.Refused}) })
+			close(arrived)
+		}
+	}
+	connect(a, b)
+	awaitLinks(t, a, b)
+	a.Forward(2, &Call{ID: 11, Kind: CallWrite, Command: put("k", "v")})
+	<-arrived
+	require.False(t, a.Withdraw(2, 11))
+	eventually(t, "it is answered", func() bool { return len(a.replies()) == 1 })
 }
 
 func TestARequestWhoseStreamBreaksIsUnknown(t *testing.T) {

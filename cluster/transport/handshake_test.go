@@ -20,7 +20,7 @@ func TestMeetTellsWhatThePeerSaysOfItself(t *testing.T) {
 	h, err := a.Meet(background(t), 2, b.address)
 	require.NoError(t, err)
 	require.Equal(t, Hello{
-		Version: ProtocolVersion, Frames: Versions{Oldest: 1, Newest: 1},
+		Version: ProtocolVersion, Frames: Versions{Oldest: 1, Newest: 2},
 		Commands: Versions{Oldest: kv.BatchVersionOldest, Newest: kv.BatchVersion}, Cluster: "c", Node: 2,
 		Instance: instanceOf(2), Address: b.address, Target: 1, TargetInstance: instanceOf(1), Founding: 7,
 		Met: []Met{{Node: 2, Instance: instanceOf(2)}},

@@ -15,6 +15,8 @@
 //	AnswerQueue.Answer, Take and Pack                  the leader replies
 //	DecodeReply, ForwardQueue.Settle                   the forwarding node gets the reply
 //
+// If the caller leaves meanwhile, ForwardQueue.Withdraw drops the request or sends a cancellation.
+//
 // # Handshakes
 //
 // The dialler sends Greet's packet. The acceptor passes it to ReadHello and Accept, and the dialler

@@ -61,6 +61,7 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 		c.done[op.Kind]++
 		if op.Kind == Write && attempt == op.attempt {
 			c.wroteAt[op.lastNode] = now
+			c.backlog.onDone(now, op)
 		}
 		c.target.markAlive(op.lastNode)
 		c.noteOwnCluster(op.lastNode)
@@ -76,7 +77,7 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 		op.markRefused(a.Reason)
 	}
 	leave := a.Reason.Next() == outcome.Elsewhere || timedOut
-	if timedOut || a.Reason == ReasonNoAnswer {
+	if (timedOut || a.Reason == ReasonNoAnswer) && c.hasWaitedLong(now, op) {
 		leave = !c.isQueued(now, op)
 	}
 	// Overload begins no series of failures, but continues one: the queue of a node that can't

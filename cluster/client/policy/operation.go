@@ -65,6 +65,7 @@ type Operation struct {
 	// attempts are ignored.
 	firstAttempt uint32
 	lastNode     int // node of the last attempt
+	startedAt    int64
 	sentAt       int64
 	tried        uint64 // bit set of the nodes tried since the last backoff
 	round        uint8  // number of backoffs so far

@@ -154,6 +154,7 @@ type Client struct {
 	promptSentAt [NodesMax]int64
 	// wroteAt has, for each node, when it last completed a write.
 	wroteAt    [NodesMax]int64
+	backlog    backlog
 	comparison comparison
 	identity   identity
 	redials    [NodesMax]redial
@@ -193,6 +194,7 @@ func (c *Client) Running() int { return c.running }
 // so the operation must not be moved, or started again, before it is finished.
 func (c *Client) Start(now int64, random uint64, op *Operation) Decision {
 	op.reset()
+	op.startedAt = now
 	switch {
 	case c.closed:
 		return c.stop(op, ReasonClosed)
@@ -215,12 +217,12 @@ func (c *Client) Ready() *Operation {
 	if c.closed {
 		return nil
 	}
-	if op := c.needSequence.first; op != nil && c.assignSequence(op) {
+	if op := c.backlog.next(&c.needSequence); op != nil && c.assignSequence(op) {
 		c.needSequence.remove(op)
 		op.state = stateReady
 		return op
 	}
-	if op := c.waiting.first; op != nil && c.running < c.config.InFlightMax {
+	if op := c.backlog.next(&c.waiting); op != nil && c.running < c.config.InFlightMax {
 		c.waiting.remove(op)
 		c.running++
 		op.admitted = true
@@ -253,6 +255,9 @@ func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
 		if op.mayWrite() && !unsent {
 			op.markUnknown(ReasonNoAnswer)
 		}
+		if op.mayWrite() {
+			c.backlog.onExpired(now, op)
+		}
 		if c.hasWaitedLong(now, op) && !c.isQueued(now, op) {
 			c.noteFailure(now, op, ReasonNoAnswer)
 			c.avoidLastNode(now, op)
@@ -276,13 +281,13 @@ func (c *Client) hasWaitedLong(now int64, op *Operation) bool {
 	return now-op.sentAt >= c.config.AttemptTime/4
 }
 
-// isQueued reports whether the current attempt at a write has waited long only because of other
-// writes: its node has completed one in the second half of that wait. Another node would be no
+// isQueued reports whether the current attempt at a write has waited only because of other writes:
+// its node has completed one in the second half of that wait. Another node would be no
 // faster, so the client stays. Its next attempt then joins this one there, at no cost to the links
 // between the nodes. An urgent operation still tries another node.
 func (c *Client) isQueued(now int64, op *Operation) bool {
 	isCommitting := c.wroteAt[op.lastNode] > op.sentAt+(now-op.sentAt)/2
-	return op.Kind == Write && !op.Urgent && c.hasWaitedLong(now, op) && isCommitting
+	return op.Kind == Write && !op.Urgent && isCommitting
 }
 
 // Close makes the client refuse all later operations. It returns the session that the caller should

@@ -17,7 +17,7 @@ import (
 // A field that kv.proto gains must be added to pipeline_codec.go, and to the tests below.
 func TestPipelineCodecKnowsAllFields(t *testing.T) {
 	for m, fields := range map[proto.Message]int{
-		&kvpb.PipelineRequest{}: 1, &kvpb.Operation{}: 12,
+		&kvpb.PipelineRequest{}: 2, &kvpb.Operation{}: 13,
 		&kvpb.PipelineResponse{}: 1, &kvpb.OperationResult{}: 16, &kvpb.LeaderHint{}: 4,
 	} {
 		require.Equal(t, fields, m.ProtoReflect().Descriptor().Fields().Len(), "%T", m)
@@ -30,10 +30,11 @@ func FuzzPipelineRequest(f *testing.F) {
 		Operations: []*kvpb.Operation{
 			{Id: 1 << 40, Kind: kvpb.OperationKind_OPERATION_KIND_PUT, Key: []byte("k"), Value: []byte("v"),
 				Condition: -1, ConditionRevision: 2, Session: 3, Sequence: 4, Acknowledged: 5, Consistency: 6, Lease: 7,
-				Nonce: []byte("0123456789abcdef")},
+				Nonce: []byte("0123456789abcdef"), TimeoutMillis: 9},
 			{Kind: kvpb.OperationKind_OPERATION_KIND_GET, Key: []byte("k"), Value: []byte("v"), Nonce: []byte("short")},
-			{},
+			{TimeoutMillis: 1},
 		},
+		WaitedMillis: 3,
 	})
 	require.NoError(f, err)
 	f.Add(seed)
@@ -64,6 +65,11 @@ func FuzzPipelineRequest(f *testing.F) {
 				session: o.Session, sequence: o.Sequence, acknowledged: o.Acknowledged}
 			if o.Kind != kvpb.OperationKind_OPERATION_KIND_GET {
 				q.value = append(q.value, o.Value...)
+			}
+			if o.TimeoutMillis > want.WaitedMillis {
+				q.timeoutMillis = o.TimeoutMillis - want.WaitedMillis
+			} else if o.TimeoutMillis != 0 {
+				q.timeoutMillis = 1
 			}
 			if len(o.Nonce) == kv.NonceBytes {
 				q.hasNonce, q.nonce = true, [kv.NonceBytes]byte(o.Nonce)
