@@ -297,6 +297,18 @@ func TestNoWriteFailsFromTenSecondsAfterAnOverload(t *testing.T) {
 	}
 }
 
+// An overload of two kinds of callers teaches the queue a short wait and a long timeout.
+func TestAShortWaitOfImpatientCallersGetsNoPatientOneRefused(t *testing.T) {
+	forEachBottleneck(t, "after an overload", func(t *testing.T, s *loadScenario, capacity int) {
+		s.closedBy, s.offered = 7*capacity/2, hangsUp(10)
+		s.offer(2*capacity, 20)
+		s.offered = hangsUp(3)
+		s.offer(2*capacity, 10)
+		s.offer(0, 30)
+		require.Zero(t, s.result(40, 60).patientFailed)
+	})
+}
+
 func TestSmallWritesSucceedDuringAnOverload(t *testing.T) {
 	for name, caller := range map[string]loadCaller{"stated": states(5), "no timeout": hangsUp(10)} {
 		forEachBottleneck(t, name, func(t *testing.T, s *loadScenario, capacity int) {

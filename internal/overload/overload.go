@@ -69,6 +69,7 @@ type Write struct {
 	Timeout int64 // from its arrival
 }
 
+// verdict is what happens to a write. Of several that apply, the highest counts.
 type verdict uint8
 
 const (
@@ -125,27 +126,27 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 	for room := batchSize; room > 0 && surplus > 0; surplus-- {
 		room -= writes[surplus-1].Size
 	}
-	for i := range writes[:surplus] {
-		t.observe(now, writes[i].Arrived)
-	}
+	classes := t.observe(now, writes[:surplus])
 	smallRefresh, small := smallSizes(writes, batchSize/4)
 	overtaking := 0
 	t.verdicts = t.verdicts[:0]
 	for i := range writes {
-		w := &writes[i]
-		inEpisode := t.isInEpisode(now, w.Arrived)
+		w, v := &writes[i], send
+		isAtRisk := now-w.Arrived >= w.Timeout/2
+		for _, c := range classes {
+			if c.isInEpisode(w) {
+				v, isAtRisk = max(v, c.judge(now, w)), true
+			}
+		}
 		renews := w.Kind == Urgent || (w.Kind == Refresh && w.Size < smallRefresh)
-		isAtRisk := inEpisode || now-w.Arrived >= w.Timeout/2
 		overtakes := renews || (isAtRisk && w.Size < small)
-		v := send
 		switch {
 		case overtakes && overtaking < OvertakingMax:
 			v = overtake
 			overtaking++
-		case overtakes, w.Kind == Exempt, !inEpisode, now-w.Arrived < WaitNanos:
-		case t.isTooShort(w.Timeout) && i < surplus:
-			v = refuse
-		case t.isTooShort(w.Timeout), t.mayHangUp(now - w.Arrived):
+		case overtakes, w.Kind == Exempt:
+			v = send
+		case v == refuse && i >= surplus:
 			v = hold
 		}
 		t.verdicts = append(t.verdicts, v)

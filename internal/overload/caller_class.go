@@ -1,0 +1,86 @@
+package overload
+
+import "slices"
+
+const (
+	// graceNanos is for how long writes must be wasted, with gaps below wasteGapNanosMax, before
+	// the first episode. That allows for the backlog that a pause leaves.
+	graceNanos       = 4_000_000_000
+	wasteGapNanosMax = 10_000_000_000
+	// episodeNanos is for how long new writes are part of an episode.
+	episodeNanos = 6_000_000_000
+	// memoryNanos is for how long a wasted write can start episodes. Finding out again when callers
+	// leave wastes about two batches.
+	memoryNanos = 30_000_000_000
+	// waitNanosMax is the longest wait between two episodes. Older clients and followers don't say
+	// when a caller leaves, so their writes seem to be useful until the node's own timeout.
+	waitNanosMax = 4_000_000_000
+)
+
+// callerClass describes the wasted writes of callers that leave at a similar age, and starts and
+// ends the episodes for them.
+type callerClass struct {
+	wastedAt int64 // when a write was last wasted; 0: never
+	graceEnd int64
+	// episodeEnd is the time before which a write must have arrived to be part of an episode, or 0.
+	// It stays part of it afterwards. Otherwise the held writes would be sent just as their callers
+	// leave.
+	episodeEnd int64
+
+	// These fields describe the wasted writes, until forgetAt. That is 0 before the first episode.
+	forgetAt int64
+	hangUp   int64 // the highest age at which a caller has left before its timeout
+	timeout  int64 // the longest timeout that has passed
+	waitMax  int64 // a little below the shortest wait
+}
+
+// onWasted records a wasted write, and starts an episode if its caller was the most patient so far.
+func (c *callerClass) onWasted(now, waited, age, timeout int64) {
+	isFirst := c.wastedAt == 0 || now-c.wastedAt >= wasteGapNanosMax
+	if isFirst {
+		c.graceEnd = now + graceNanos
+	}
+	if !c.remembers(now) && (isFirst || c.forgetAt != 0) {
+		c.forgetAt, c.hangUp, c.timeout, c.waitMax = 0, 0, 0, waitNanosMax
+	}
+	c.wastedAt, c.waitMax = now, min(c.waitMax, max(WaitNanos, waited-marginNanos))
+	hadEpisode := c.episodeEnd != 0 && now < c.episodeEnd+memoryNanos
+	if !hadEpisode && now < c.graceEnd {
+		return
+	}
+	// Other wasted writes don't renew the memory. They could otherwise keep the longer timeout of
+	// an earlier overload in force permanently.
+	switch expired := age >= timeout-marginNanos; {
+	case expired && timeout > c.timeout:
+		c.timeout = timeout
+	case !expired && age > c.hangUp:
+		c.hangUp = age
+	default:
+		return
+	}
+	c.forgetAt, c.episodeEnd = now+memoryNanos, now+episodeNanos
+}
+
+// observe starts an episode if the oldest write that is part of none would soon be wasted.
+func (c *callerClass) observe(now int64, writes []Write) {
+	oldest := slices.IndexFunc(writes, func(w Write) bool { return !c.isInEpisode(&w) })
+	if oldest >= 0 && c.remembers(now) && now-writes[oldest].Arrived >= c.waitMax {
+		c.episodeEnd = now + episodeNanos
+	}
+}
+
+func (c *callerClass) remembers(now int64) bool { return c.forgetAt != 0 && now < c.forgetAt }
+
+func (c *callerClass) isInEpisode(w *Write) bool { return w.Arrived < c.episodeEnd }
+
+// judge returns the verdict on an ordinary write that is part of an episode.
+func (c *callerClass) judge(now int64, w *Write) verdict {
+	switch age := now - w.Arrived; {
+	case age < WaitNanos:
+	case w.Timeout < max(c.timeout+marginNanos, c.hangUp+WaitNanos):
+		return refuse
+	case age <= c.hangUp+marginNanos:
+		return hold
+	}
+	return send
+}
