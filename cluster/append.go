@@ -38,6 +38,7 @@ type pendingAppend struct {
 type appendQueue struct {
 	pending     []pendingAppend
 	since       uint64 // tick at which pending[0] became the oldest pending append
+	lastTicks   uint64 // for how long the previous append was the oldest pending one
 	lastID      uint64
 	withEntries int // number of pending appends that have entries
 	snapshots   int // number of pending appends that have a snapshot
@@ -197,6 +198,7 @@ func (n *Node) onPersisted(id uint64) {
 		done++
 	}
 	if done > 0 {
+		n.appends.lastTicks = n.clock.ticks - n.appends.since
 		n.appends.since = n.clock.ticks
 	}
 	rest := copy(n.appends.pending, n.appends.pending[done:])

@@ -22,6 +22,9 @@ const (
 	// takes up to an election timeout, and a voter that does not take over may have a hung disk
 	// too. After the last attempt the leader steps down, and the others hold an election.
 	hangTransfersMax = 2
+	// segmentSyncsMax is how many times as long as the previous append one may take that begins a
+	// new segment of the log, which needs three syncs.
+	segmentSyncsMax = 4
 )
 
 // appendTicks returns for how many ticks the oldest append has been in progress, or 0 if there is
@@ -36,6 +39,14 @@ func (n *Node) appendTicks() uint64 {
 // isDiskHung reports whether an append has been in progress for hangElections election timeouts.
 func (n *Node) isDiskHung() bool {
 	return n.appendTicks() >= hangElections*uint64(n.config.ElectionTicks)
+}
+
+// mayBeginSegment reports whether an append that counts as hung may only be beginning a new segment
+// on a slow disk. The leader then waits up to twice as long. It would otherwise resign at every
+// segment, and on such disks an election takes long enough for locks to expire.
+func (n *Node) mayBeginSegment() bool {
+	hangTicks, last := hangElections*uint64(n.config.ElectionTicks), n.appends.lastTicks
+	return last < hangTicks && n.appendTicks() < min(segmentSyncsMax*last, 2*hangTicks)
 }
 
 // DiskHangs returns Status.DiskHangs, without the cost of a Status.
@@ -80,7 +91,7 @@ func (n *Node) resignIfDiskHangs() {
 	if n.role.State != Leader {
 		n.settleAllUnknown(ReasonExpired)
 	}
-	if !n.isLeader() || n.transfer.active {
+	if !n.isLeader() || n.transfer.active || n.mayBeginSegment() {
 		return
 	}
 	to, quorate := n.pickHealthyVoter()

@@ -207,6 +207,24 @@ func TestALeaderWithASlowDiskStays(t *testing.T) {
 }
 
 // Neither by itself nor when it is asked to: it could not even write its own vote.
+func TestALeaderWithASlowDiskOutlastsThreeSyncsButNoHang(t *testing.T) {
+	s := newHangScenario(t, 3)
+	election := s.nodes[1].node.config.ElectionTicks
+	appendFor := func(ticks int) (leads bool) {
+		s.hangs[1] = true
+		s.write(1)
+		s.advanceTicks(ticks)
+		leads = s.nodes[1].node.role.State == Leader
+		s.persistFirst(1, len(s.nodes[1].appends))
+		return leads
+	}
+	sync := 8 * election / 5
+	require.True(t, appendFor(sync))
+	require.True(t, appendFor(3*sync), "a new segment")
+	require.True(t, appendFor(sync))
+	require.False(t, appendFor(2*hangElections*election+1))
+}
+
 func TestANodeWhoseDiskHangsDoesNotCampaign(t *testing.T) {
 	s := newHangScenario(t, 3)
 	s.hangs[3] = true

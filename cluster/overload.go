@@ -17,7 +17,7 @@ const slowQueueNanos = 2_000_000_000
 
 // refuseIfOverloaded runs at each tick.
 func (n *Node) refuseIfOverloaded() {
-	if !n.hasBacklog() {
+	if !n.proposals.overload.MayRefuse(n.clock.now) || !n.hasBacklog() {
 		return
 	}
 	n.sortQueue()
@@ -90,21 +90,23 @@ func (n *Node) queuedWrites() []overload.Write {
 		w.Size = max(q.bytes, q.cost.Work()*batchBytes/batchWork)
 		if n.mayLoseRequestKey(q) {
 			w.Kind = overload.Urgent
+		} else if w.Kind == overload.Refresh && n.mayLoseKey(q) {
+			w.Kind = overload.Expiring
 		}
 		p.writes = append(p.writes, w)
 	}
 	return p.writes
 }
 
-// noteFullQueue counts a write that a full and slow queue has refused as wasted. The writes in that
-// queue may never expire, and older clients and followers don't say that a caller has left.
-func (n *Node) noteFullQueue() {
+// noteFullQueue follows the refusal of a command of that size, and checks whether a full and slow
+// queue is the reason.
+func (n *Node) noteFullQueue(bytes int) {
 	p := &n.proposals
 	if p.queuedBytes < n.config.PendingBytesMax {
 		return
 	}
 	if waited := n.clock.now - p.queue[0].arrived; waited >= slowQueueNanos {
-		p.overload.Abandoned(n.clock.now, waited, n.requestNanos(), n.requestNanos())
+		p.overload.Full(n.clock.now, waited, n.requestNanos(), bytes)
 	}
 }
 

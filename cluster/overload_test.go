@@ -297,6 +297,21 @@ func TestNoWriteFailsFromTenSecondsAfterAnOverload(t *testing.T) {
 	}
 }
 
+// The import's timeout could not outlast a hold for the health check.
+func TestAFewWastedBytesStartNoEpisode(t *testing.T) {
+	forEachBottleneck(t, "health check", func(t *testing.T, s *loadScenario, capacity int) {
+		s.closedBy, s.closed = 7*capacity/2, states(5)
+		s.closed.patient = true
+		for range 15 {
+			s.sendPut(10, hangsUp(3.5))
+			s.offer(0, 2)
+			require.False(t, s.nodes[1].node.Status().Overloaded)
+		}
+		r := s.result(10, 30)
+		require.Zero(t, r.patientFailed)
+	})
+}
+
 // An overload of two kinds of callers teaches the queue a short wait and a long timeout.
 func TestAShortWaitOfImpatientCallersGetsNoPatientOneRefused(t *testing.T) {
 	forEachBottleneck(t, "after an overload", func(t *testing.T, s *loadScenario, capacity int) {
@@ -425,6 +440,23 @@ func TestARenewalOvertakesAndIsNotBackdated(t *testing.T) {
 			require.GreaterOrEqual(t, s.tick-renewal.began, ttlSeconds*ticksPerSecond)
 		})
 	}
+}
+
+func TestASmallRefreshDoesNotExpireTheKeyOfALargeOne(t *testing.T) {
+	s := newLoadScenario(t, 10, 0)
+	large := kv.Command{Kind: kv.Put, Key: []byte("large"), Value: make([]byte, 5*loadValueBytes), KeyTTLMillis: 4000}
+	s.send(&large, patientCaller)
+	s.result(0, 0)
+	s.sendPuts(80, loadValueBytes, patientCaller)
+	refresh := s.send(&large, patientCaller)
+	for refresh.ended == 0 {
+		if s.tick%ticksPerSecond == 0 {
+			s.send(&kv.Command{Kind: kv.Put, Key: []byte("small"), KeyTTLMillis: 60_000}, patientCaller)
+		}
+		s.advance()
+	}
+	require.Greater(t, refresh.ended-refresh.began, 6*ticksPerSecond)
+	require.True(t, refresh.reply.Result.Existed)
 }
 
 func TestWritesThatPassARetryDoNotExpireItsRequestKey(t *testing.T) {

@@ -19,10 +19,11 @@ type queuedProposal struct {
 	bytes   int // encoded size
 	cost    kv.Cost
 	// growth is the most bytes that the command can add to the stored data; see maxGrowth.
-	growth   int64
-	deadline uint64 // in ticks
-	arrived  int64  // clock.now on arrival
-	timeout  int64  // in nanoseconds from its arrival
+	growth    int64
+	deadline  uint64 // in ticks
+	arrived   int64  // clock.now on arrival
+	timeout   int64  // in nanoseconds from its arrival
+	keyExpiry uint64 // in log time; 0 until mayLoseKey has looked it up
 }
 
 // pendingProposal is a command that this node has put into a log entry since it started, and that
@@ -33,8 +34,7 @@ type pendingProposal struct {
 	growth   int64
 	answered bool
 	deadline uint64 // in ticks
-	// arrived and timeout are those of queuedProposal, and waited is its time in the queue.
-	arrived, timeout, waited int64
+	sent     overload.SentWrite
 }
 
 // proposedBatch identifies the commands of one log entry that this node has proposed since it
@@ -100,7 +100,7 @@ func (n *Node) onPropose(id uint64, c *kv.Command, deadline int64) {
 	if reason := n.admit(c, q.growth); reason != ReasonNone {
 		n.refuse(id, reason)
 		n.assertRefusal(c, q.growth, reason)
-		n.noteFullQueue()
+		n.noteFullQueue(q.bytes)
 		if reason == ReasonMembersBehind {
 			n.effects.Replies[len(n.effects.Replies)-1].Behind = n.outdatedMembers(c.BatchVersion())
 		}
@@ -326,10 +326,8 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raft
 	for i := range queue {
 		q := &queue[i]
 		commands = append(commands, q.command)
-		p.pending = append(p.pending, pendingProposal{
-			id: q.id, growth: q.growth, deadline: q.deadline,
-			arrived: q.arrived, timeout: q.timeout, waited: p.overload.Sent(n.clock.now, q.arrived),
-		})
+		sent := p.overload.Sent(n.clock.now, q.arrived, q.timeout, q.bytes)
+		p.pending = append(p.pending, pendingProposal{id: q.id, growth: q.growth, deadline: q.deadline, sent: sent})
 	}
 	p.next += uint64(len(queue))
 	p.open += len(queue)
@@ -398,7 +396,7 @@ func (n *Node) settle(i int, r Reply) {
 	n.proposals.open--
 	n.proposals.growth -= p.growth
 	if r.Reason == ReasonExpired {
-		n.proposals.overload.Abandoned(n.clock.now, p.waited, n.clock.now-p.arrived, p.timeout)
+		n.proposals.overload.Abandoned(n.clock.now, p.sent)
 	}
 	r.ID = p.id
 	n.reply(r)

@@ -2,7 +2,6 @@ package replica
 
 import (
 	"bytes"
-	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/overload"
@@ -61,9 +60,10 @@ func (r *Replica) join(id uint64, e *openRequest) bool {
 	if original == nil || !r.isWithLeader(original) || !isSameWrite(*original.Command, *e.Command) {
 		return false
 	}
-	e.joined = true
-	original.resends = slices.DeleteFunc(original.resends, func(id uint64) bool { return r.requests.get(id) == nil })
-	original.resends = append(original.resends, id)
+	if r.requests.get(original.resend) != nil {
+		r.expireRequest(original.resend) // its client has given up on it
+	}
+	e.joined, original.resend = true, id
 	original.Deadline = original.statedDeadline // it has a caller again
 	return true
 }
@@ -75,25 +75,24 @@ func isSameWrite(a, b kv.Command) bool {
 	return bytes.Equal(encode(&a), encode(&b))
 }
 
-// settleResends passes the reply to an original on to its resends if it is Done. Otherwise it
-// queues them to be dispatched.
-func (r *Replica) settleResends(original *openRequest, reply cluster.Reply) {
-	for _, id := range original.resends {
-		switch e := r.requests.get(id); {
-		case e == nil: // its deadline has passed
-		case reply.Outcome == cluster.Done:
-			r.respond(id, e, reply)
-		default:
-			e.joined, e.waiting = false, true
-			r.waiting, r.dispatchDue = append(r.waiting, id), true
-		}
+// settleResend passes the reply to an original on to its resend if it is Done. Otherwise it queues
+// the resend to be dispatched.
+func (r *Replica) settleResend(original *openRequest, reply cluster.Reply) {
+	id := original.resend
+	original.resend = 0
+	switch e := r.requests.get(id); {
+	case e == nil: // there is none, or its deadline has passed
+	case reply.Outcome == cluster.Done:
+		r.respond(id, e, reply)
+	default:
+		e.joined, e.waiting = false, true
+		r.waiting, r.dispatchDue = append(r.waiting, id), true
 	}
-	original.resends = nil
 }
 
 // releaseResends queues all resends to be dispatched, because the leader has changed.
 func (r *Replica) releaseResends() {
 	for _, id := range r.requests.all() {
-		r.settleResends(r.requests.get(id), cluster.Reply{Outcome: cluster.Unknown})
+		r.settleResend(r.requests.get(id), cluster.Reply{Outcome: cluster.Unknown})
 	}
 }

@@ -60,6 +60,10 @@ func TestAResendSharesTheResultOfItsOriginal(t *testing.T) {
 			s.at.inbox.Cancel(s.original)
 			s.at.turn()
 		}
+		for range rapid.IntRange(0, 2).Draw(t, "earlier resends") {
+			s.send(s.at, s.command, 0)
+			s.at.turn()
+		}
 		s.command.Acknowledged = 1
 		resend := s.send(rapid.SampledFrom([]*member{s.at, s.leader}).Draw(t, "node"), s.command, 0)
 		s.stall(0)

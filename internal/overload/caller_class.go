@@ -20,8 +20,9 @@ const (
 // callerClass describes the wasted writes of callers that leave at a similar age, and starts and
 // ends the episodes for them.
 type callerClass struct {
-	wastedAt int64 // when a write was last wasted; 0: never
-	graceEnd int64
+	wastedBytes int   // lately; see halfLifeNanos
+	wastedAt    int64 // when a write was last wasted; 0: never
+	graceEnd    int64
 	// episodeEnd is the time before which a write must have arrived to be part of an episode, or 0.
 	// It stays part of it afterwards. Otherwise the held writes would be sent just as their callers
 	// leave.
@@ -34,8 +35,8 @@ type callerClass struct {
 	waitMax  int64 // a little below the shortest wait
 }
 
-// onWasted records a wasted write, and starts an episode if its caller was the most patient so far.
-func (c *callerClass) onWasted(now, waited, age, timeout int64) {
+// noteWait records how long a wasted write has waited.
+func (c *callerClass) noteWait(now, waited int64) {
 	isFirst := c.wastedAt == 0 || now-c.wastedAt >= wasteGapNanosMax
 	if isFirst {
 		c.graceEnd = now + graceNanos
@@ -44,6 +45,11 @@ func (c *callerClass) onWasted(now, waited, age, timeout int64) {
 		c.forgetAt, c.hangUp, c.timeout, c.waitMax = 0, 0, 0, waitNanosMax
 	}
 	c.wastedAt, c.waitMax = now, min(c.waitMax, max(WaitNanos, waited-marginNanos))
+}
+
+// notePatience records at which age the caller of a wasted write has left. It starts an episode if
+// that caller was the most patient so far.
+func (c *callerClass) notePatience(now, age, timeout int64) {
 	hadEpisode := c.episodeEnd != 0 && now < c.episodeEnd+memoryNanos
 	if !hadEpisode && now < c.graceEnd {
 		return

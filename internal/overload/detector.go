@@ -1,6 +1,9 @@
 package overload
 
-import "math/bits"
+import (
+	"math/bits"
+	"slices"
+)
 
 const (
 	// WaitNanos is the wait from which a write is late. It is short, because the write must then
@@ -11,6 +14,10 @@ const (
 	// pauseNanos without a sent write are a pause. The writes in flight then fail because of that,
 	// and not because of their wait.
 	pauseNanos = 2_000_000_000
+	// Wasted writes start an episode only if they are at least 1/wastedPartMin of the bytes that
+	// were lately sent. Both counts are halved every halfLifeNanos.
+	wastedPartMin = 8
+	halfLifeNanos = 2_000_000_000
 	// calmNanos without a late write end an overload.
 	calmNanos = 3_000_000_000
 	// reportNanos is for how long after an episode the overload is reported. It covers the time in
@@ -21,16 +28,31 @@ const (
 // detector learns from wasted writes when callers leave.
 type detector struct {
 	sentAt, lateAt int64 // when a write was last sent, and when one was last late
+	sentBytes      int
+	halvedAt       int64
 	// classes divides the callers by the age at which they leave: below about 1, 2, 4, 8 or 16 s,
 	// or later. A wait that is too long for impatient callers must not get patient ones refused.
 	classes [6]callerClass
 }
 
-// Sent records that a write leaves the queue, and returns how long it has waited.
-func (d *detector) Sent(now, arrived int64) (waited int64) {
+// SentWrite describes a write that has left the queue. Its times are those of Write.
+type SentWrite struct {
+	arrived, timeout int64
+	waited           int64 // in the queue
+	bytes            int
+}
+
+// Sent records that a write leaves the queue. Keep the result for Abandoned.
+func (d *detector) Sent(now, arrived, timeout int64, bytes int) SentWrite {
+	if now-d.halvedAt >= halfLifeNanos {
+		d.halvedAt, d.sentBytes = now, d.sentBytes/2
+		for i := range d.classes {
+			d.classes[i].wastedBytes /= 2
+		}
+	}
 	d.noteWait(now, now-arrived)
-	d.sentAt = now
-	return now - arrived
+	d.sentAt, d.sentBytes = now, d.sentBytes+bytes
+	return SentWrite{arrived: arrived, timeout: timeout, waited: now - arrived, bytes: bytes}
 }
 
 // noteWait records that a write has waited. After a calm, it forgets the previous overload.
@@ -44,12 +66,33 @@ func (d *detector) noteWait(now, waited int64) {
 	d.lateAt = now
 }
 
-// Abandoned records that a write was sent after a wait, and has lost its caller at that age.
-func (d *detector) Abandoned(now, waited, age, timeout int64) {
-	if waited >= WaitNanos && now-d.sentAt < pauseNanos {
-		class := min(bits.Len64(uint64(age)>>30), len(d.classes)-1)
-		d.classes[class].onWasted(now, waited, age, timeout)
+// Abandoned records that the caller of a write has left before its result.
+func (d *detector) Abandoned(now int64, w SentWrite) { d.noteWaste(now, now-w.arrived, w) }
+
+// Full records that the queue is full and has refused a write, while its oldest write has waited
+// for a long time. That counts as if a write with the longest timeout had been wasted: the queued
+// ones may never expire, and older clients and followers don't say that a caller has left.
+func (d *detector) Full(now, waited, timeoutMax int64, bytes int) {
+	d.noteWaste(now, timeoutMax, SentWrite{timeout: timeoutMax, waited: waited, bytes: bytes})
+}
+
+// noteWaste records that a caller has left at that age, unless the queue is not to blame.
+func (d *detector) noteWaste(now, age int64, w SentWrite) {
+	if w.waited < WaitNanos || now-d.sentAt >= pauseNanos {
+		return
 	}
+	c := &d.classes[min(bits.Len64(uint64(age)>>30), len(d.classes)-1)]
+	c.wastedBytes += w.bytes
+	c.noteWait(now, w.waited)
+	if c.wastedBytes*wastedPartMin >= d.sentBytes {
+		c.notePatience(now, age, w.timeout)
+	}
+}
+
+// MayRefuse reports whether there has been an episode in this overload. If not, nothing is refused.
+func (d *detector) MayRefuse(now int64) bool {
+	hadEpisode := func(c callerClass) bool { return c.episodeEnd != 0 }
+	return !d.isCalm(now) && slices.ContainsFunc(d.classes[:], hadEpisode)
 }
 
 // observe starts the episodes that the writes which are still queued call for. It returns the

@@ -8,8 +8,9 @@
 // waited. Holding the write reveals that, and costs nothing if the caller leaves.
 //
 // A write is late once it has waited for WaitNanos, and wasted if it is late when it is sent and
-// its caller then gives up. Wasted writes show when callers leave, and start an episode. In an
-// episode the queue treats each write by the first rule that applies:
+// its caller then gives up. Wasted writes show when callers leave. If they take a real share of
+// the capacity for some seconds, they start an episode, in which the queue treats each write by the
+// first rule that applies:
 //
 //  1. A small write overtakes, as long as the small writes together are a minor part of the load.
 //  2. A write that is not late is sent in order.
@@ -22,8 +23,9 @@
 // episode is short. The queue is then served in order again, and the next episode starts just
 // before writes wait as long as the wasted ones did. A load that fits never gets there.
 //
-// Keep-alives always overtake, and so do small puts with a TTL, which renew their key. Outside of
-// an episode, other small writes overtake once half of their timeout has passed.
+// Keep-alives always overtake, and so do small puts with a TTL, which renew their key. Such a put
+// waits only if it alone would expire the key of a larger one, by advancing log time past it.
+// Outside of an episode, other small writes overtake once half of their timeout has passed.
 package overload
 
 import (
@@ -44,6 +46,7 @@ type Kind uint8
 const (
 	Ordinary Kind = iota
 	Refresh       // an ordinary write that always overtakes if it is small
+	Expiring      // a Refresh whose key would expire if a later write passed it
 	Exempt        // is never held or refused, because it relieves the cluster or repairs it
 	Urgent        // is exempt and overtakes; no write that arrived later passes it
 )
@@ -68,6 +71,8 @@ type Write struct {
 	Arrived int64 // on the clock of the argument now
 	Timeout int64 // from its arrival
 }
+
+func (w *Write) isRefresh() bool { return w.Kind == Refresh || w.Kind == Expiring }
 
 // verdict is what happens to a write. Of several that apply, the highest counts.
 type verdict uint8
@@ -108,7 +113,8 @@ func (t *Triage) Next(now int64, writes []Write, batchSize int) (order []int) {
 	return order
 }
 
-// Refused returns the indexes of the writes to refuse, in ascending order. Call it often.
+// Refused returns the indexes of the writes to refuse, in ascending order. Call it often while
+// MayRefuse holds.
 func (t *Triage) Refused(now int64, writes []Write, batchSize int) (refused []int) {
 	for i, v := range t.judge(now, writes, batchSize) {
 		if v == refuse {
@@ -128,7 +134,8 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 	}
 	classes := t.observe(now, writes[:surplus])
 	smallRefresh, small := smallSizes(writes, batchSize/4)
-	overtaking := 0
+	overtaking, isBlocked := 0, false
+	var blocked []int // small refreshes that must not expire an earlier one's key by overtaking
 	t.verdicts = t.verdicts[:0]
 	for i := range writes {
 		w, v := &writes[i], send
@@ -138,17 +145,22 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 				v, isAtRisk = max(v, c.judge(now, w)), true
 			}
 		}
-		renews := w.Kind == Urgent || (w.Kind == Refresh && w.Size < smallRefresh)
-		overtakes := renews || (isAtRisk && w.Size < small)
+		isSmallRefresh := w.isRefresh() && w.Size < smallRefresh
+		overtakes := w.Kind == Urgent || isSmallRefresh || (isAtRisk && w.Size < small)
 		switch {
+		case isSmallRefresh && isBlocked && !isAtRisk:
+			blocked = append(blocked, i)
 		case overtakes && overtaking < OvertakingMax:
-			v = overtake
-			overtaking++
+			for _, earlier := range blocked { // their own keys would expire otherwise
+				t.verdicts[earlier] = overtake
+			}
+			v, overtaking, blocked = overtake, overtaking+1+len(blocked), nil
 		case overtakes, w.Kind == Exempt:
 			v = send
 		case v == refuse && i >= surplus:
 			v = hold
 		}
+		isBlocked = isBlocked || (w.Kind == Expiring && v != overtake)
 		t.verdicts = append(t.verdicts, v)
 	}
 	return t.verdicts
@@ -162,7 +174,7 @@ func smallSizes(writes []Write, room int) (smallRefresh, small int) {
 	for i := range writes {
 		w := &writes[i]
 		all.add(w.Size)
-		if w.Kind == Refresh {
+		if w.isRefresh() {
 			refreshes.add(w.Size)
 		}
 	}

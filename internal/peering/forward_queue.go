@@ -74,9 +74,6 @@ func (c *EncodedCall) appendTo(dst []byte, waited int64) []byte {
 	return EndFrame(append(dst, c.body...), at)
 }
 
-// sentCall is a call in flight. Its times are those of overload.Write, and its time in the queue.
-type sentCall struct{ arrived, timeout, waited int64 }
-
 // ForwardQueue queues the requests that a node forwards to one peer, and tracks those that await a
 // reply. Each call that Push accepts is withdrawn, or gets exactly one reply from Settle,
 // RefuseLate or Disconnect.
@@ -85,11 +82,11 @@ type ForwardQueue struct {
 
 	open     bool // the link is connected; otherwise calls are refused immediately
 	features Features
-	queued   []EncodedCall       // in the order of their arrival
-	bytes    int                 // of queued
-	inFlight map[uint64]sentCall // the sent and unanswered calls by id
-	canceled []uint64            // withdrawn calls in flight whose FrameCancel is not sent yet
-	owed     int                 // the calls without a result; only for assertions
+	queued   []EncodedCall                 // in the order of their arrival
+	bytes    int                           // of queued
+	inFlight map[uint64]overload.SentWrite // the sent and unanswered calls by id
+	canceled []uint64                      // withdrawn calls in flight whose FrameCancel is not sent yet
+	owed     int                           // the calls without a result; only for assertions
 
 	overload  overload.Triage
 	refusedAt int64            // when RefuseLate last searched the queue
@@ -101,7 +98,7 @@ func NewForwardQueue(k *knobs.Set) ForwardQueue {
 	set := k.Value()
 	return ForwardQueue{
 		callsMax: set.ForwardCalls.Or(forwardCallsMax), bytesMax: set.ForwardBytes.Or(forwardBytesMax),
-		packetBytes: set.ForwardPacketBytes.Or(callPacketBytes), inFlight: map[uint64]sentCall{},
+		packetBytes: set.ForwardPacketBytes.Or(callPacketBytes), inFlight: map[uint64]overload.SentWrite{},
 	}
 }
 
@@ -130,7 +127,7 @@ func (q *ForwardQueue) Push(c EncodedCall, now int64) cluster.Reason {
 // RefuseLate follows each Push. While the link is overloaded, it drops the writes whose timeout is
 // too short to wait, and returns their replies. The leader can't see that wait.
 func (q *ForwardQueue) RefuseLate(now int64) (replies []cluster.Reply) {
-	if q.bytes <= q.packetBytes || now-q.refusedAt < refusalPauseNanos {
+	if !q.overload.MayRefuse(now) || now-q.refusedAt < refusalPauseNanos {
 		return nil
 	}
 	q.refusedAt = now
@@ -153,13 +150,18 @@ func (q *ForwardQueue) queuedWrites() []overload.Write {
 	return q.writes
 }
 
-// remove removes the calls with the given indexes from the queue.
+// remove removes the calls with the given indexes from the queue. They are usually among the
+// oldest, so it moves the calls before them, and not the many that may follow.
 func (q *ForwardQueue) remove(indexes []int) {
+	end := 0
 	for _, i := range indexes {
 		q.bytes -= q.queued[i].bytes()
-		q.queued[i].body = nil
+		q.queued[i].body, end = nil, max(end, i+1)
 	}
-	q.queued = slices.DeleteFunc(q.queued, func(c EncodedCall) bool { return c.body == nil })
+	kept := slices.DeleteFunc(q.queued[:end], func(c EncodedCall) bool { return c.body == nil })
+	copy(q.queued[len(indexes):], kept)
+	clear(q.queued[:len(indexes)])
+	q.queued = q.queued[len(indexes):]
 }
 
 // Overloaded reports whether writes are held or refused because the link can't carry them.
@@ -170,7 +172,7 @@ func (q *ForwardQueue) Overloaded(now int64) bool { return q.overload.Overloaded
 // the peer that its caller has left.
 func (q *ForwardQueue) Withdraw(id uint64, now int64) (unsent bool) {
 	if c, sent := q.inFlight[id]; sent {
-		q.overload.Abandoned(now, c.waited, now-c.arrived, c.timeout)
+		q.overload.Abandoned(now, c)
 		if q.features.Cancellations && len(q.canceled) < q.callsMax {
 			q.canceled = append(q.canceled, id)
 		}
@@ -216,9 +218,8 @@ func (q *ForwardQueue) Take(dst []byte, now int64) (packet []byte, n int) {
 
 // send appends the frames of a queued call to dst, and marks the call as in flight.
 func (q *ForwardQueue) send(dst []byte, c *EncodedCall, now int64) []byte {
-	waited := q.overload.Sent(now, c.write.Arrived)
-	q.inFlight[c.id] = sentCall{arrived: c.write.Arrived, timeout: c.write.Timeout, waited: waited}
-	return c.appendTo(dst, waited)
+	q.inFlight[c.id] = q.overload.Sent(now, c.write.Arrived, c.write.Timeout, c.write.Size)
+	return c.appendTo(dst, now-c.write.Arrived)
 }
 
 // InFlight returns the number of calls that were sent and are not answered.
