@@ -85,7 +85,7 @@ func (w *World) checkLeasesExpire() bool {
 // more than has passed since its election. millis is what one of its log entries, of the given
 // term, adds to that clock. Earlier leaders may have counted the time before the election. Without
 // this check, time that is counted twice would show only if a keep-alive happened to be late at
-// that moment. A keep-alive among the entry's commands restarts the count at its arrival: if it was
+// that moment. A renewal among the entry's commands restarts the count at its arrival: if it was
 // backdated, a later entry adds the time before that. Nor may the entry pass a waiting keep-alive.
 func (c *protocolChecker) checkLogTime(p *process, term, millis uint64, commands ...kv.Command) {
 	if p.role.State != cluster.Leader || p.role.Term != term {
@@ -98,19 +98,21 @@ func (c *protocolChecker) checkLogTime(p *process, term, millis uint64, commands
 		b.lateness.counted = b.now
 	}
 	for i := range commands {
-		at := slices.IndexFunc(b.keepAlives, func(k waitingKeepAlive) bool { return k.lease == commands[i].Lease })
-		if commands[i].Kind == kv.KeepAlive && at >= 0 {
-			b.logTime = max(b.logTime, b.keepAlives[at].arrived-1_000_000) // less the rounding
-			b.keepAlives = slices.Delete(b.keepAlives, at, at+1)
+		if !isRenewal(&commands[i]) {
+			continue
+		}
+		if at := slices.IndexFunc(b.renewals, func(r waitingRenewal) bool { return r.matches(&commands[i]) }); at >= 0 {
+			b.logTime = max(b.logTime, b.renewals[at].arrived-1_000_000) // less the rounding
+			b.renewals = slices.Delete(b.renewals, at, at+1)
 		}
 	}
 	until := max(b.now, p.clock.now(c.w.now))
-	if len(b.keepAlives) > 0 {
-		until = b.keepAlives[0].arrived
+	if at := slices.IndexFunc(b.renewals, func(r waitingRenewal) bool { return r.kind == kv.KeepAlive }); at >= 0 {
+		until = b.renewals[at].arrived
 	}
 	if ahead := b.logTime - until; ahead > 0 {
 		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed "+
-			"since its election or between keep-alives",
+			"since its election or between renewals",
 			p.number, float64(ahead)/1e9)
 	}
 }
@@ -145,7 +147,9 @@ func (c *protocolChecker) checkLeaseLateness(p *process, e *replica.Effects) {
 	}
 	due, worked := l.counted+min(max(l.counted-l.since, 100_000_000), 1_000_000_000), int64(0)
 	for i := range e.Responses {
-		if r := &e.Responses[i]; r.Kind == replica.Write && r.Reply.Outcome == cluster.Done {
+		r := &e.Responses[i]
+		// A resend that has joined its original gets the result of an earlier entry.
+		if r.Kind == replica.Write && r.Reply.Outcome == cluster.Done && r.Owner.(*request).dispatched {
 			worked = max(worked, r.Began)
 		}
 	}
@@ -163,22 +167,36 @@ func (c *protocolChecker) checkLeaseLateness(p *process, e *replica.Effects) {
 	}
 }
 
-// waitingKeepAlive is a keep-alive that a node has received, and has neither refused nor committed.
-type waitingKeepAlive struct {
+// isRenewal reports whether a command starts a time to live.
+func isRenewal(c *kv.Command) bool {
+	return c.Kind == kv.KeepAlive || c.Kind == kv.GrantLease || c.KeyTTLMillis > 0
+}
+
+// waitingRenewal is a renewal that a node has received, and has neither refused nor committed.
+type waitingRenewal struct {
 	request, lease uint64
+	kind           kv.CommandKind
+	key            string
 	arrived        int64 // on the node's clock
 }
 
-// trackKeepAlives records the keep-alives that arrive in a step, and forgets the refused ones.
-func (b *nodeState) trackKeepAlives(events []cluster.Event, replies []cluster.Reply) {
+// matches reports whether c may be this renewal. Of several that match, the first gives a lower
+// bound of the arrival of c.
+func (r *waitingRenewal) matches(c *kv.Command) bool {
+	return r.kind == c.Kind && r.lease == c.Lease && r.key == string(c.Key)
+}
+
+// trackRenewals records the renewals that arrive in a step, and forgets the refused ones.
+func (b *nodeState) trackRenewals(events []cluster.Event, replies []cluster.Reply) {
 	for i := range events {
-		if e := &events[i]; e.Kind == cluster.EventPropose && e.Command.Kind == kv.KeepAlive {
-			b.keepAlives = append(b.keepAlives, waitingKeepAlive{e.ID, e.Command.Lease, b.now})
+		if e := &events[i]; e.Kind == cluster.EventPropose && isRenewal(e.Command) {
+			c := e.Command
+			b.renewals = append(b.renewals, waitingRenewal{e.ID, c.Lease, c.Kind, string(c.Key), b.now})
 		}
 	}
 	for i := range replies {
 		if r := &replies[i]; r.Outcome == cluster.Refused {
-			b.keepAlives = slices.DeleteFunc(b.keepAlives, func(k waitingKeepAlive) bool { return k.request == r.ID })
+			b.renewals = slices.DeleteFunc(b.renewals, func(k waitingRenewal) bool { return k.request == r.ID })
 		}
 	}
 }

@@ -1,11 +1,13 @@
 package sim
 
 import (
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 var (
+	probeResendJoined    = newProbe("resend joins its original", "a node answered a resend without proposing it again")
 	probeCaughtUp        = newProbe("caught up under load", "a follower on a narrow link caught up while writes continued")
 	probeOverloadRefused = newProbe("overload refused", "a quorum committed what it could, and refused the other writes")
 )
@@ -33,8 +35,11 @@ func (c *loadClient) checkTick() {
 		w.fail("bounds", "n%d has a log of %d bytes; up to %d", l.number, l.store.Stats().LogBytes, load.LogBytes)
 	case load.Laggard != 0:
 		c.checkCatchUp(w.process(uint64(load.Laggard)))
-	case load.Capacity > 0 && w.now+int64(w.plan.Node.Tick) >= int64(w.plan.Safety):
+	case load.Capacity > 0 && load.For == 0 && w.now+int64(w.plan.Node.Tick) >= int64(w.plan.Safety):
 		c.checkOverload()
+	}
+	if c.bystander != nil {
+		c.bystander.checkWatch()
 	}
 	w.afterFunc(int64(w.plan.Node.Tick), c.checkTick)
 }
@@ -60,24 +65,38 @@ func (c *loadClient) checkPut(k *call, d *policy.Decision) {
 	switch w := c.w; {
 	case w.plan.Load.Capacity == 0 && d.Outcome != policy.Done && !w.healed:
 		w.fail("load", "operation %d is %v (%v), though the quorum can carry the load", k.number, d.Outcome, d.Reason)
-	case w.now >= c.began+int64(plan.OverloadSettleTime):
+	case !c.putFailed && d.Outcome != policy.Done:
+		// A quorum may carry more than Capacity for a while, so that the overload shows later.
+		c.putFailed, c.steadyAt = true, max(c.steadyAt, w.now+int64(plan.OverloadSettleTime/2))
+		clear(c.outcomes)
+	case w.now >= c.steadyAt:
 		c.outcomes[d.Outcome]++
 	}
 }
 
 // checkOverload verifies, at the end of an overload, that a fair share of the puts has succeeded,
-// and that nearly all others were refused. The steady state must have outlasted a put's timeout.
+// and that nearly all others were refused, unless their callers hang up or resend. The steady state
+// must have outlasted a put's timeout.
 func (c *loadClient) checkOverload() {
-	w, steady := c.w, plan.Duration(c.w.now-c.began)-plan.OverloadSettleTime
+	w, steady := c.w, plan.Duration(c.w.now-c.steadyAt)
 	done, refused, unknown := c.outcomes[policy.Done], c.outcomes[policy.Refused], c.outcomes[policy.Unknown]
+	learnsOutcomes := !w.plan.Load.HangsUp && w.plan.Load.ResendAfter == 0
 	switch fit := int(steady/1e6) * w.plan.Load.Capacity / 1000; {
-	case steady < w.plan.Clients.Deadline:
+	case steady < c.timeout():
 	case 100*done < donePercentMin*fit:
 		w.fail("overload", "%d puts have succeeded in %v, though the quorum can carry %d", done, steady, fit)
-	case 100*unknown > unknownPercentMax*(refused+unknown):
+	case learnsOutcomes && 100*unknown > unknownPercentMax*(refused+unknown):
 		w.fail("overload", "%d puts have an unknown outcome, and only %d were refused", unknown, refused)
 	default:
 		w.probe(probeOverloadRefused)
+	}
+}
+
+// observeResend notes if a client's write is done although the node has neither proposed nor
+// forwarded it.
+func (p *process) observeResend(r *request, e *cluster.Reply) {
+	if r.kind == kindWrite && e.Outcome == cluster.Done && !r.dispatched {
+		p.w.probe(probeResendJoined)
 	}
 }
 

@@ -60,6 +60,18 @@ func TestTheChecksOfALoadFail(t *testing.T) {
 			add(plan.Fault{At: 15 * second, For: 15 * second, Do: plan.Crash, Node: "3"})(p)
 		}},
 		{overloadPlan, "though the quorum can carry the load", func(p *plan.Plan) { p.Load.Capacity = 0 }},
+		{overloadPlan, "though it can outlast a wait", func(p *plan.Plan) {
+			p.Load.Bystander, p.Load.Import = true, 1
+		}},
+		{overloadPlan, "a keep-alive has taken", func(p *plan.Plan) {
+			p.Load.Bystander, p.Load.KeepAliveTime, p.Load.Wait = true, second/2, 60*second
+		}},
+		{overloadPlan, "though the overload ended", func(p *plan.Plan) {
+			p.Load.For, p.Load.Import, p.Load.Wait = second, 64, 60*second
+		}},
+		{snapshotLoopPlan, "ended the watch of the bystander", func(p *plan.Plan) {
+			p.Load.Bystander, p.Watches.BreakPPM = true, 1_000_000
+		}},
 		{overloadPlan, "puts have succeeded", func(p *plan.Plan) { p.Load.Capacity *= 2 }},
 		{overloadPlan, "a lease of 2s is lost", func(p *plan.Plan) { p.Load.Lease = 2 * second }},
 		{overloadPlan, "puts have an unknown outcome", func(p *plan.Plan) {

@@ -49,7 +49,7 @@ type nodeState struct {
 	// plus the time by which its log entries have since advanced the replicated clock that expires
 	// leases. Both are in nanoseconds.
 	now, logTime int64
-	keepAlives   []waitingKeepAlive // in the order of their arrival
+	renewals     []waitingRenewal // in the order of their arrival
 	lateness     leaseLateness
 	rounds       readRounds
 	resignation  resignationState
@@ -100,9 +100,9 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 	}
 	b.now = max(b.now, events[0].Now)
 	if e.Role != nil && e.Role.State == cluster.Leader {
-		b.logTime, b.keepAlives = b.now, nil
+		b.logTime, b.renewals = b.now, nil
 	}
-	b.trackKeepAlives(events, e.Replies)
+	b.trackRenewals(events, e.Replies)
 	c.recordVoteRequests(p, b, events)
 	for _, m := range e.Messages {
 		switch m.GetType() {

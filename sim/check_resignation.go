@@ -2,6 +2,7 @@ package sim
 
 import (
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -37,7 +38,9 @@ func (c *protocolChecker) checkResignation(p *process, b *nodeState, events []cl
 				p.number, heard, voters, b.ticks-r.progressAt)
 		}
 		c.w.probe(probeResignation)
-		c.w.availability.stalledSince = c.w.now // the others get the usual time for an election
+		term := p.role.Term
+		c.w.afterFunc(0, func() { c.checkOpenWrites(p, term) }) // once the step's replies are counted
+		c.w.availability.stalledSince = c.w.now                 // the others get the usual time for an election
 		r.count, r.deferUntil = r.count+1, b.ticks+patienceElections*elections
 	}
 	for i := range events {
@@ -55,5 +58,24 @@ func (c *protocolChecker) checkResignation(p *process, b *nodeState, events []cl
 	}
 	if p.role.State != cluster.Leader || commit != b.commit || commit >= c.w.checks.view(p).last() {
 		r.progressAt = b.ticks
+	}
+}
+
+// checkOpenWrites verifies that a leader which has just resigned in that term has refused no write
+// of its uncommitted entries. A successor may commit them, but seldom does, so the reference model
+// would seldom notice.
+func (c *protocolChecker) checkOpenWrites(p *process, term uint64) {
+	checks := &c.w.checks
+	for i := checks.commitIndex() + 1; i <= checks.view(p).last(); i++ {
+		e := checks.view(p).at(i)
+		if e == nil || e.id.term != term || !holdsCommands(e.entry) {
+			continue
+		}
+		b, _ := kv.DecodeBatch(e.entry.GetData()) // recordCommit reports an error
+		for k := range b.Commands {
+			if !checks.model.Record(b.ID.Node, b.ID.Epoch, &b.Commands[k]).MayCommit() {
+				c.w.fail("refusal", "n%d resigns, and refuses a write of entry %d, which may still commit", p.number, i)
+			}
+		}
 	}
 }

@@ -38,10 +38,11 @@ type call struct {
 	expected uint64 // the revision that a condition expects, or that a compaction names
 	// key and value are shared by all attempts and never modified.
 	key, value   []byte
-	historyIndex int         // the operation's index in the history; -1 if it is not recorded
-	isFinalCheck bool        // see finalChecks
-	firstResult  *kv.Result  // the first result under this call's request key
-	load         *loadClient // gets the outcome of a put of plan.Load
+	historyIndex int        // the operation's index in the history; -1 if it is not recorded
+	isFinalCheck bool       // see finalChecks
+	firstResult  *kv.Result // the first result under this call's request key
+	// onOutcome, if not nil, is called when the call ends.
+	onOutcome func(*policy.Decision)
 }
 
 func (w *World) addClients() {
@@ -235,8 +236,8 @@ func (k *call) end(d *policy.Decision, a *answer) {
 	if k.isFinalCheck {
 		c.w.checkFinalRequest(k, d, a)
 	}
-	if k.load != nil {
-		k.load.checkPut(k, d)
+	if k.onOutcome != nil {
+		k.onOutcome(d)
 	}
 	if d.Outcome == policy.Done {
 		c.recordAnswer(k, a)

@@ -233,7 +233,12 @@ func (h *lockClient) submit(c kv.Command, done func(d *policy.Decision, a *answe
 	if h.pinned != nil {
 		k.op.Pinned, k.op.Node = true, int(h.pinned.number)-1
 	}
+	began := h.w.now
+	k.once = h.pinned != nil && h.w.plan.Load.Bystander
 	k.done = func(d *policy.Decision, a *answer) {
+		if k.once {
+			h.w.load.checkKeepAlive(k, began, d)
+		}
 		if h.generation == generation {
 			done(d, a, k.sent)
 		}

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"cmp"
+
 	"github.com/cespare/xxhash/v2"
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
@@ -18,8 +20,9 @@ type rpcClient struct {
 	incarnation uint64 // increases with each crash of the client
 	random      *plan.Stream
 	policy      *policy.Client
-	begun       int // the number of RPCs so far
-	unfinished  int // the number of RPCs in progress
+	attemptTime plan.Duration // replaces the plan's, unless it is 0
+	begun       int           // the number of RPCs so far
+	unfinished  int           // the number of RPCs in progress
 }
 
 // rpc is one request of a client, across all its attempts. The fields up to done are its arguments.
@@ -76,7 +79,8 @@ func (c *rpcClient) reset(sessions bool, inFlight int) {
 	var err error
 	c.policy, err = policy.New(policy.Config{
 		Nodes: p.Nodes + p.Spares, Sessions: sessions, Identity: c.random.Next(), BackoffMin: 10_000_000,
-		BackoffMax: 500_000_000, AttemptTime: int64(p.Clients.Attempt), InFlightMax: inFlight, WaitingMax: inFlight,
+		BackoffMax: 500_000_000, AttemptTime: int64(cmp.Or(c.attemptTime, p.Clients.Attempt)),
+		InFlightMax: inFlight, WaitingMax: inFlight,
 	})
 	if err != nil {
 		panic(err) // cannot happen with a valid plan

@@ -140,7 +140,7 @@ func onWatchBegin(w *World, ev *event) {
 	c.active = !c.isForeign()
 	c.watchPolicy, c.next, c.passed, c.caughtUpTo = policy.NewWatch(c.request.From), c.request.From, 0, 0
 	c.emit("begin", 0, c.request.From, 0)
-	c.open()
+	c.open(policy.Operation{})
 	end := w.now + c.random.Between(0, min(30_000_000_000, int64(w.plan.Safety)/2))
 	if left := w.plan.Idle.Left(plan.Duration(end)); left > 0 {
 		end += int64(left) + c.random.Between(0, int64(w.plan.Safety-w.plan.Idle.For))
@@ -212,9 +212,10 @@ func (c *watcher) drawRequest() watch.Request {
 // refuse it.
 func (c *watcher) isForeign() bool { return c.request.Resume != watch.Resume{} }
 
-// open requests a stream that resumes where the last one ended.
-func (c *watcher) open() {
-	c.op, c.opening = policy.Operation{Kind: policy.Read, Owner: c}, true
+// open requests a stream that resumes where the last one ended. op may pin it to a node.
+func (c *watcher) open(op policy.Operation) {
+	op.Kind, op.Owner = policy.Read, c
+	c.op, c.opening = op, true
 	c.openings++
 	c.execute(c.policy.Start(c.w.now, c.random.Next(), &c.op), nil)
 }
@@ -222,7 +223,7 @@ func (c *watcher) open() {
 // onWatchReopen requests the next stream after a backoff.
 func onWatchReopen(w *World, ev *event) {
 	if c := w.watcher(ev.a); c.generation == ev.b && c.stream == nil {
-		c.open()
+		c.open(policy.Operation{})
 	}
 }
 

@@ -24,8 +24,9 @@
 //   - node_*: a simulated server process with its disk, clock, requests, snapshots, watches,
 //     connections to its peers, its application as a successor, and etcd's port.
 //   - client_*: the workloads: key-value operations, random commands, bulk loads, watches, locks,
-//     etcd's API, backups, upgrades, replacements, and a user's functions (package simtest).
-//     client_rpc.go sends and retries their requests to Lockstep's own API.
+//     etcd's API, backups, upgrades, replacements, steady load with its bystander, and a user's
+//     functions (package simtest). client_rpc.go sends and retries their requests to Lockstep's
+//     own API.
 //   - fault_*: the fault injector, the faults, and the budget for permanent damage.
 //   - check_*: the checkers, one file for each group of guarantees.
 //
@@ -40,6 +41,7 @@
 //	availability       a healthy quorum commits, also during faults [readiness, service, stall]
 //	backup             a backup is recent, and a restore is atomic [backup]
 //	bounds             queues, messages and files stay within their limits [bounds, disk]
+//	bystander          a patient client is not harmed by its neighbours [bystander]
 //	contradiction      diverged nodes report each other, and no others do [contradiction]
 //	damage             recovery notices a damaged copy of a directory [disk, dump, rot, start]
 //	durability         a node acts only on what is on its disk [disk, durability, log, snapshot,
@@ -74,7 +76,7 @@
 //	release            no node gets a format that it can't read [release]
 //	replacement        a successor is added and promoted by the rules [readiness, replacement]
 //	requests           replies match their requests [range, refusal, reply, request key]
-//	resignation        a leader resigns only if it is stalled and replaceable [patience]
+//	resignation        a leader resigns only if it is stalled and replaceable [patience, refusal]
 //	safety             Raft's invariants across nodes [codec, commit, committed, exactly once,
 //	                   leader completeness, log, log matching, term, two leaders, vote]
 //	salvage            what is read from a damaged directory is a true log [salvage]

@@ -71,6 +71,7 @@ var tracedCall = peering.Trace{Parent: "00-4bf92f3577b34da6a3ce929d0e0e4736-00f0
 // Forward sends a request to the leader.
 func (p *process) Forward(f *replica.Forward) {
 	p.w.probe(probeForwarded)
+	f.Request.Owner.(*request).dispatched = true
 	q := p.w.process(f.To)
 	call, l := peering.NewCall(f), &p.links[q.number-1]
 	if q.id != f.To { // no connection leads to a directory that is gone

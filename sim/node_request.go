@@ -35,9 +35,10 @@ type request struct {
 	step int    // the value of World.nodeSteps when the node received the read
 	term uint64 // the node's term when it received the read
 	// committed is the highest index that any node had committed when the read was admitted.
-	committed uint64
-	responded bool
-	refused   bool
+	committed  uint64
+	dispatched bool // the replica has passed it to its node, or forwarded it
+	responded  bool
+	refused    bool
 	// heldBy is the leader that has received the forwarded write and has not refused it, or 0.
 	heldBy uint64
 	bytes  int64 // reserved in the admission control
@@ -135,7 +136,7 @@ const cancelMax = 300_000_000
 // drawDeadline returns a request's deadline on the process's clock: the attempt's timeout, or an
 // earlier time if the caller cancels.
 func (p *process) drawDeadline(r *request) int64 {
-	after := int64(p.w.plan.Clients.Attempt)
+	after := p.statedTimeout(r)
 	early := p.random.Between(0, cancelMax)
 	if p.random.Hit(p.w.network.cancelPPM) && early < after {
 		after, r.canceled = early, true
@@ -216,7 +217,7 @@ func (p *process) recordRequests(events []cluster.Event) {
 			continue
 		}
 		r := p.replica.Request(e.ID).Owner.(*request)
-		p.requests[e.ID] = r
+		p.requests[e.ID], r.dispatched = r, true
 		switch {
 		case r.kind == kindWrite:
 			p.w.checks.recordProposal(p, r)
@@ -267,6 +268,7 @@ func (p *process) Respond(q *replica.Response) {
 		return
 	}
 	p.observeKeepAlive(q)
+	p.observeResend(r, e)
 	if e.Outcome == cluster.Done && r.kind == kindRead {
 		p.w.checks.checkReadIndex(p, r, e.Index)
 		if e.Index > p.node.Machine().Applied() {

@@ -65,6 +65,7 @@ type World struct {
 	clients     []*client
 	watchers    []*watcher
 	lockClients []*lockClient
+	load        *loadClient               // or nil
 	actors      []actor                   // all clients
 	resources   map[string]fencedResource // by lock
 	// quiescentTerm is the term of the last committed entry when the run began to wait only for

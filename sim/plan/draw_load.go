@@ -6,20 +6,27 @@ const (
 	// heartbeats take in a second.
 	putOverheadBytes = 320
 	heartbeatBytes   = 1000
+	// bystanderBytes is what the bystander's writes, refreshes and keep-alives take in a second.
+	bystanderBytes = 5 * putOverheadBytes / 2
 	// loadStart is when the cluster has a leader and its data, and the faults of a load begin.
 	loadStart = 3 * second
 	// transferTime is how long the store's snapshot takes on the laggard's link.
 	transferTime = 3 * second
 	// catchUpPercent is the time that a laggard gets, relative to the least that its link allows.
 	catchUpPercent = 125
+	// quorumCapacity is how many padded puts a slow quorum commits in a second.
+	quorumCapacity = 10
+	// inFlightTime bounds what a write waits apart from the writes ahead of it in the queue. The
+	// batches in flight take up to 3 s, or five syncs of 0.8 s; an eighth is added to the latter.
+	inFlightTime = 4500 * milli
 )
 
-// drawLoadPlan replaces one standard plan in 10 by one with steady load on a narrow link or a slow
+// drawLoadPlan replaces one standard plan in 7 by one with steady load on a narrow link or a slow
 // disk, and reports whether it did. Sizes and rates are about a hundredth of real ones, and times
 // are real.
 func (d *generator) drawLoadPlan() bool {
 	s, p := d.fork("load plan"), d.p
-	if p.Profile != "standard" || s.Below(10) > 0 {
+	if p.Profile != "standard" || s.Below(7) > 0 {
 		return false
 	}
 	*p = Plan{
@@ -27,14 +34,17 @@ func (d *generator) drawLoadPlan() bool {
 		Node: Node{
 			Tick: 100 * milli, ElectionTicks: 5, HeartbeatTicks: 1, RequestTicks: 100, SnapshotEntries: 1000,
 			TailEntries: 1000, SegmentBytes: 16 << 10, FoundingVersion: FoundingVersionMax, HistoryBytes: 2000,
-			AvoidSlowNodes: s.Below(6) == 0,
+			AvoidSlowNodes: s.Below(3) > 0,
 		},
 		Network: Network{LatencyMin: 50 * micro, LatencyMax: milli, Ordered: true, Connections: true},
 		Disk:    Disk{SyncMin: 100 * micro, SyncMax: 2 * milli},
-		Clients: Clients{Count: 1, Pipeline: 8, Attempt: 5 * second, Deadline: 5 * second},
-		Load:    Load{At: loadStart, Burst: 1, AtFollower: s.Below(3) == 0},
+		Clients: Clients{Count: 1, Pipeline: 8, Attempt: 10 * second, Deadline: 10 * second},
+		Load: Load{
+			At: loadStart, Burst: 1, Timeout: 5 * second, AtFollower: s.Below(3) == 0, Bystander: true,
+			Lease: 10 * second, Wait: inFlightTime,
+		},
 	}
-	pick(s, s.narrowLaggard, s.narrowLaggard, s.narrowLaggard, s.slowQuorum)()
+	pick(s, s.narrowLaggard, s.narrowLaggard, s.slowQuorum, s.slowQuorum, s.slowQuorum)()
 	return true
 }
 
@@ -46,9 +56,12 @@ func (d *generator) setLoad(capacity, percent int) (rate int) {
 	rate = capacity * (p.Clients.Padding + putOverheadBytes)
 	n.EntryBytes = rate / pick(d, 1, 1, 4)
 	n.MessageBytes, n.InflightBytes = n.EntryBytes/17*16, 3*rate
-	n.Knobs.ForwardPacketBytes, n.Knobs.ProbeBytes = 256, 256
+	n.Knobs.ForwardPacketBytes, n.Knobs.ProbeBytes = 1024, 256
 	return rate
 }
+
+// linkRate returns the bytes per second of a link that has rate of them left for padded puts.
+func linkRate(rate int) int { return rate + heartbeatBytes + bystanderBytes }
 
 // narrowLaggard makes a follower need a snapshot behind a narrow link. The load takes up to 80% of
 // that link, or more than all of it.
@@ -82,7 +95,7 @@ func (d *generator) narrowLaggard() {
 		l.Laggard, l.CatchUp = node, (transferTime+blocked)*catchUpPercent/Duration(100-percent)
 		p.Safety = l.At + l.CatchUp + second
 	}
-	d.addFault(Fault{At: loadStart, For: p.Safety, Do: Narrow, Node: Number(node), Rate: rate + heartbeatBytes})
+	d.addFault(Fault{At: loadStart, For: p.Safety, Do: Narrow, Node: Number(node), Rate: linkRate(rate)})
 }
 
 // addLaggard adds a node that lacks the store's data at loadStart: a restarted, a wiped or a new
@@ -124,23 +137,65 @@ func (d *generator) overwriteLeaderEntries() {
 	p.Load.At = cut + 2*second + second/4
 }
 
-// slowQuorum takes one follower down, and slows the other's link or disk. The load is twice what
-// that follower can take, or comes in bursts that it can take within the clients' timeout.
+// slowQuorum slows the link or the disk of node 2, and draws the bystander's neighbours. Node 1
+// leads. Node 3 is dead, has a hung disk, is slower still, or is as good as node 2.
 func (d *generator) slowQuorum() {
-	const capacity = 10
 	p, l := d.p, &d.p.Load
-	p.Clients.Padding, p.Safety = 2000, loadStart+OverloadSettleTime+12*second
-	l.Lease, l.Capacity = 10*second, capacity
-	percent := 200
-	if d.Below(4) == 0 {
-		l.Capacity, l.Burst, percent = 0, pick(d, 1, capacity, 3*capacity/2), pick(d, 50, 80)
+	p.Clients.Padding = 2000
+	percent := pick(d, d.lastingOverload, d.lastingOverload, d.passingOverload, d.passingOverload, d.passingOverload,
+		d.fittingBursts)()
+	rate := d.setLoad(quorumCapacity, percent)
+	l.Wait += l.Timeout + Duration(l.Import)*second/quorumCapacity
+	if !l.AtFollower { // a copy that waits at a follower may be late without any fault
+		p.Node.RequestKeyTime = pick(d, 0, 3*second, 6*second)
 	}
-	rate := d.setLoad(capacity, percent)
-	narrow := Fault{Do: Narrow, Rate: rate + heartbeatBytes}
-	slow := pick(d, narrow, narrow, Fault{Do: DiskSlow, Rate: rate}, Fault{Do: DiskSlow, Latency: 800 * milli})
+	narrow := Fault{Do: Narrow, Rate: linkRate(rate)}
+	slow := pick(d, narrow, narrow, narrow, narrow, Fault{Do: DiskSlow, Rate: rate + bystanderBytes},
+		Fault{Do: DiskSlow, Latency: 800 * milli})
 	if slow.Latency > 0 { // a sync carries one batch, which is one entry
 		p.Node.EntryBytes, p.Node.MessageBytes = int(Duration(rate)*slow.Latency/second), rate/2
+	} else if slow.Do == Narrow && d.Below(4) > 0 { // as the default limits are on 4 Mbit/s
+		p.Node.EntryBytes, p.Node.MessageBytes, p.Node.InflightBytes = 2*rate, 2*rate/17*16, 30*rate
 	}
-	slow.At, slow.For, slow.Node = loadStart, p.Safety, Follower
-	p.Faults = append(p.Faults, Fault{At: loadStart - second/2, For: p.Safety, Do: Crash, Node: Follower}, slow)
+	if slow.Do == Narrow { // twice two batches, each of which takes an election timeout
+		l.KeepAliveTime = 4 * d.electionTimeout()
+	}
+	slower := Fault{Do: slow.Do, Rate: slow.Rate / 2, Latency: 2 * slow.Latency}
+	hung := Fault{Do: DiskHang}
+	third := pick(d, Fault{Do: Crash}, hung, hung, hung, slower, slow)
+	slow.At, slow.For, slow.Node = loadStart, p.Safety, Number(2)
+	third.At, third.For, third.Node = loadStart-second/2, p.Safety, Number(3)
+	d.addOperatorAction(loadStart-second, Transfer, 1)
+	p.Faults = append(p.Faults, third, slow)
+}
+
+// lastingOverload offers twice the capacity for the entire phase. Like the other neighbours, it
+// returns the load as a percentage of the capacity.
+func (d *generator) lastingOverload() (percent int) {
+	p, l := d.p, &d.p.Load
+	p.Safety, l.Capacity = loadStart+OverloadSettleTime+12*second, quorumCapacity
+	switch d.Below(3) {
+	case 0:
+		l.HangsUp = true
+	case 1:
+		l.ResendAfter, p.Node.SessionWindow = 2*second, 1024
+	}
+	return 200
+}
+
+// passingOverload puts impatient callers next to an import, until they leave. Their timeout is at
+// most half of the import's: a queue can't distinguish callers that give up at about the same age.
+func (d *generator) passingOverload() (percent int) {
+	p, l := d.p, &d.p.Load
+	l.Capacity, l.For = quorumCapacity, d.duration(10*second, 16*second)
+	l.Timeout, l.HangsUp = pick(d, 800*milli, 800*milli, 3*second, 5*second), d.Below(2) == 0
+	l.Import, l.Backoff = pick(d, 2, 4, 4)*quorumCapacity, pick(d, 0, 6*second, 6*second)
+	p.Safety = loadStart + l.For + OverloadRecoveryTime + 7*second
+	return pick(d, 80, 200)
+}
+
+// fittingBursts offers bursts that the quorum can take within their callers' timeout.
+func (d *generator) fittingBursts() (percent int) {
+	d.p.Safety, d.p.Load.Burst = loadStart+20*second, pick(d, 1, quorumCapacity, 3*quorumCapacity/2)
+	return pick(d, 50, 80)
 }

@@ -18,6 +18,9 @@ func (d *generator) drawProgress(focused bool) {
 			d.addFault(Fault{At: f.At, For: f.For, Do: Isolate, Node: Follower})
 		}
 	}
+	if !focused {
+		d.fork("resignation").drawResignation()
+	}
 	switch d.Below(4) {
 	case 0:
 		f := d.drawPartialFault()
@@ -29,6 +32,25 @@ func (d *generator) drawProgress(focused bool) {
 			lasts := d.duration(0, 2*election)
 			d.addFault(Fault{At: p.Safety - lasts, For: lasts, Do: Lose, Message: "MsgAppResp", PPM: 1_000_000})
 		}
+	}
+}
+
+// drawResignation gives a third of the plans with a stalled leader timeouts that are longer than
+// its patience, as they are by default. It then resigns with writes open. Some plans also lose the
+// acknowledgements for that long, so that the next leader has those writes and commits them.
+func (d *generator) drawResignation() {
+	p, election := d.p, d.electionTimeout()
+	stalls := slices.ContainsFunc(p.Faults, func(f Fault) bool { return f.Do == MTU || f.Do == CutAppend })
+	if d.Below(32) == 0 {
+		at, lasts := d.duration(second, p.Safety/2), d.duration(7*election, 10*election)
+		d.addFault(Fault{At: at, For: lasts, Do: Lose, Message: "MsgAppResp", PPM: 1_000_000})
+	} else if !stalls || d.Below(3) > 0 {
+		return
+	}
+	p.Clients.Attempt = 8 * election
+	p.Clients.Deadline = max(p.Clients.Deadline, p.Clients.Attempt)
+	if p.Node.RequestTicks != 0 {
+		p.Node.RequestTicks = max(p.Node.RequestTicks, 10*p.Node.ElectionTicks)
 	}
 }
 

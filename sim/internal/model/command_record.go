@@ -64,6 +64,12 @@ func (f *CommandRecord) CheckRefusal() (wrong string) {
 	return ""
 }
 
+// MayCommit reports whether one more copy of the command may be committed without contradicting a
+// refusal.
+func (f *CommandRecord) MayCommit() bool {
+	return f.refused == 0 || len(f.results)+f.refused < f.Proposed || f.id.kind == kv.Upgrade
+}
+
 // isInLogTooOften reports whether the log holds the command more often than it was proposed and not
 // refused. Upgrade commands are exempt, because nodes also propose them without being asked.
 func (f *CommandRecord) isInLogTooOften() bool {

@@ -1,5 +1,5 @@
-# An overload that outlasts several probations, in which the refusals are suspended. They must
-# resume before a lease is lost or many writes have timed out.
+# An overload that outlasts several episodes, between which the queue is served in order. The next
+# episode must begin before a lease is lost or many writes have timed out.
 version: 1
 seed: 74
 profile: standard
