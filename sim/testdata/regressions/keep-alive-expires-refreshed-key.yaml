@@ -1,0 +1,60 @@
+# With the bug keep-alive-expires-refreshed-key of sim/bugs (a put with a TTL waits in the leader's queue, so that a keep-alive which overtakes it expires its key)
+# this run fails the check "bystander".
+version: 1
+seed: 206
+profile: standard
+nodes: 3
+safety: 31.731929s
+liveness: 30s
+node:
+  tick: 100ms
+  election_ticks: 5
+  heartbeat_ticks: 1
+  request_ticks: 100
+  entry_bytes: 46400
+  message_bytes: 43664
+  inflight_bytes: 696000
+  snapshot_entries: 1000
+  tail_entries: 1000
+  segment_bytes: 16384
+  history_bytes: 2000
+  avoid_slow_nodes: true
+  founding_version: 4
+  request_key_time: 3s
+  knobs:
+    probe_bytes: 256
+    forward_packet_bytes: 1024
+network:
+  latency_min: 50us
+  latency_max: 1ms
+  ordered: true
+  connections: true
+disk:
+  sync_min: 100us
+  sync_max: 2ms
+clients:
+  count: 1
+  pipeline: 8
+  sessions: false
+  attempt: 10s
+  deadline: 10s
+  padding: 2000
+load:
+  at: 3s
+  every: 50ms
+  burst: 1
+  for: 11.731929s
+  timeout: 3s
+  hangs_up: true
+  import: 20
+  backoff: 6s
+  bystander: true
+  wait: 9.5s
+  lease: 10s
+  keep_alive_time: 2s
+  capacity: 10
+faults:
+  - {at: 2.5s, for: 31.731929s, do: disk-hang, node: "3"}
+  - {at: 3s, for: 31.731929s, do: narrow, node: "2", rate: 25000}
+operations:
+  - {at: 2s, client: 1, do: transfer, node: 1, number: 1}
