@@ -1,6 +1,9 @@
 package overload
 
-import "slices"
+import (
+	"math"
+	"slices"
+)
 
 const (
 	// graceNanos is for how long writes must be wasted, with gaps below wasteGapNanosMax, before
@@ -20,9 +23,8 @@ const (
 // callerClass describes the wasted writes of callers that leave at a similar age, and starts and
 // ends the episodes for them.
 type callerClass struct {
-	wastedBytes int   // lately; see halfLifeNanos
-	wastedAt    int64 // when a write was last wasted; 0: never
-	graceEnd    int64
+	wastedAt int64 // when a write was last wasted; 0: never
+	graceEnd int64
 	// episodeEnd is the time before which a write must have arrived to be part of an episode, or 0.
 	// It stays part of it afterwards. Otherwise the held writes would be sent just as their callers
 	// leave.
@@ -32,28 +34,26 @@ type callerClass struct {
 	forgetAt int64
 	hangUp   int64 // the highest age at which a caller has left before its timeout
 	timeout  int64 // the longest timeout that has passed
+	flight   int64 // the longest time that was not enough after a write was sent
 	waitMax  int64 // a little below the shortest wait
 }
 
-// noteWait records how long a wasted write has waited.
-func (c *callerClass) noteWait(now, waited int64) {
+// noteWait records how long a wasted write of that age has waited.
+func (c *callerClass) noteWait(now, waited, age int64) {
 	isFirst := c.wastedAt == 0 || now-c.wastedAt >= wasteGapNanosMax
 	if isFirst {
 		c.graceEnd = now + graceNanos
 	}
 	if !c.remembers(now) && (isFirst || c.forgetAt != 0) {
-		c.forgetAt, c.hangUp, c.timeout, c.waitMax = 0, 0, 0, waitNanosMax
+		c.forgetAt, c.hangUp, c.timeout, c.flight, c.waitMax = 0, 0, 0, 0, math.MaxInt64
 	}
 	c.wastedAt, c.waitMax = now, min(c.waitMax, max(WaitNanos, waited-marginNanos))
+	c.flight = max(c.flight, age-waited)
 }
 
 // notePatience records at which age the caller of a wasted write has left. It starts an episode if
 // that caller was the most patient so far.
 func (c *callerClass) notePatience(now, age, timeout int64) {
-	hadEpisode := c.episodeEnd != 0 && now < c.episodeEnd+memoryNanos
-	if !hadEpisode && now < c.graceEnd {
-		return
-	}
 	// Other wasted writes don't renew the memory. They could otherwise keep the longer timeout of
 	// an earlier overload in force permanently.
 	switch expired := age >= timeout-marginNanos; {
@@ -67,17 +67,29 @@ func (c *callerClass) notePatience(now, age, timeout int64) {
 	c.forgetAt, c.episodeEnd = now+memoryNanos, now+episodeNanos
 }
 
-// observe starts an episode if the oldest write that is part of none would soon be wasted.
-func (c *callerClass) observe(now int64, writes []Write) {
+// observe starts an episode if the oldest write that is part of none would soon be wasted. held is
+// for how long the episodes of less patient callers hold a write.
+func (c *callerClass) observe(now int64, writes []Write, held int64) {
 	oldest := slices.IndexFunc(writes, func(w Write) bool { return !c.isInEpisode(&w) })
-	if oldest >= 0 && c.remembers(now) && now-writes[oldest].Arrived >= c.waitMax {
+	if oldest >= 0 && c.remembers(now) && now-writes[oldest].Arrived >= min(c.waitMax, held+waitNanosMax) {
 		c.episodeEnd = now + episodeNanos
 	}
+}
+
+func (c *callerClass) hadEpisode(now int64) bool {
+	return c.episodeEnd != 0 && now < c.episodeEnd+memoryNanos
 }
 
 func (c *callerClass) remembers(now int64) bool { return c.forgetAt != 0 && now < c.forgetAt }
 
 func (c *callerClass) isInEpisode(w *Write) bool { return w.Arrived < c.episodeEnd }
+
+// isTooLate reports whether a late write has less time left than the wasted ones had when they were
+// sent. Between two episodes that happens to retries, which arrive with a part of their timeout.
+func (c *callerClass) isTooLate(now int64, w *Write) bool {
+	age := now - w.Arrived
+	return c.remembers(now) && age >= WaitNanos && w.Timeout <= c.timeout && w.Timeout-age < c.flight
+}
 
 // judge returns the verdict on an ordinary write that is part of an episode.
 func (c *callerClass) judge(now int64, w *Write) verdict {

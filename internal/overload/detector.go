@@ -27,9 +27,9 @@ const (
 
 // detector learns from wasted writes when callers leave.
 type detector struct {
-	sentAt, lateAt int64 // when a write was last sent, and when one was last late
-	sentBytes      int
-	halvedAt       int64
+	sentAt, lateAt         int64 // when a write was last sent, and when one was last late
+	sentBytes, wastedBytes int
+	halvedAt               int64
 	// classes divides the callers by the age at which they leave: below about 1, 2, 4, 8 or 16 s,
 	// or later. A wait that is too long for impatient callers must not get patient ones refused.
 	classes [6]callerClass
@@ -45,10 +45,7 @@ type SentWrite struct {
 // Sent records that a write leaves the queue. Keep the result for Abandoned.
 func (d *detector) Sent(now, arrived, timeout int64, bytes int) SentWrite {
 	if now-d.halvedAt >= halfLifeNanos {
-		d.halvedAt, d.sentBytes = now, d.sentBytes/2
-		for i := range d.classes {
-			d.classes[i].wastedBytes /= 2
-		}
+		d.halvedAt, d.sentBytes, d.wastedBytes = now, d.sentBytes/2, d.wastedBytes/2
 	}
 	d.noteWait(now, now-arrived)
 	d.sentAt, d.sentBytes = now, d.sentBytes+bytes
@@ -81,18 +78,21 @@ func (d *detector) noteWaste(now, age int64, w SentWrite) {
 	if w.waited < WaitNanos || now-d.sentAt >= pauseNanos {
 		return
 	}
-	c := &d.classes[min(bits.Len64(uint64(age)>>30), len(d.classes)-1)]
-	c.wastedBytes += w.bytes
-	c.noteWait(now, w.waited)
-	if c.wastedBytes*wastedPartMin >= d.sentBytes {
+	class := min(bits.Len64(uint64(age)>>30), len(d.classes)-1)
+	c := &d.classes[class]
+	c.noteWait(now, w.waited, age)
+	d.wastedBytes += w.bytes
+	// An overload that is known needs no grace. That includes callers with less time, such as those
+	// that retry a refused write.
+	isKnown := slices.ContainsFunc(d.classes[class:], func(c callerClass) bool { return c.hadEpisode(now) })
+	if (isKnown || now >= c.graceEnd) && d.wastedBytes*wastedPartMin >= d.sentBytes {
 		c.notePatience(now, age, w.timeout)
 	}
 }
 
-// MayRefuse reports whether there has been an episode in this overload. If not, nothing is refused.
+// MayRefuse reports whether there has lately been an episode. If not, nothing is refused.
 func (d *detector) MayRefuse(now int64) bool {
-	hadEpisode := func(c callerClass) bool { return c.episodeEnd != 0 }
-	return !d.isCalm(now) && slices.ContainsFunc(d.classes[:], hadEpisode)
+	return !d.isCalm(now) && slices.ContainsFunc(d.classes[:], func(c callerClass) bool { return c.hadEpisode(now) })
 }
 
 // observe starts the episodes that the writes which are still queued call for. It returns the
@@ -101,10 +101,16 @@ func (d *detector) observe(now int64, writes []Write) (classes []*callerClass) {
 	if len(writes) > 0 {
 		d.noteWait(now, now-writes[0].Arrived)
 	}
+	held := int64(0)
 	for i := range d.classes {
-		if c := &d.classes[i]; c.episodeEnd != 0 && !d.isCalm(now) {
-			c.observe(now, writes)
-			classes = append(classes, c)
+		c := &d.classes[i]
+		if c.episodeEnd == 0 || d.isCalm(now) {
+			continue
+		}
+		c.observe(now, writes, held)
+		classes = append(classes, c)
+		if c.hadEpisode(now) {
+			held = max(held, c.hangUp)
 		}
 	}
 	return classes
