@@ -24,6 +24,18 @@ type finalChecks struct {
 // run, in nanoseconds. It is long enough to try other nodes when one is permanently isolated.
 const finalCheckTime = 20_000_000_000
 
+// finalRequestTime returns finalCheckTime, plus an attempt for each node that is down. Such a node
+// may be silent, and a client tries the nodes in turn.
+func (w *World) finalRequestTime() int64 {
+	nanos := int64(finalCheckTime)
+	for _, p := range w.processes {
+		if !p.up {
+			nanos += int64(w.plan.Clients.Attempt)
+		}
+	}
+	return nanos
+}
+
 // nextFinalCheck sends the next of the requests that test the quiescent cluster at the end of a
 // run. It returns false if none is left.
 func (w *World) nextFinalCheck() bool {
@@ -119,7 +131,7 @@ func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 func onLivenessPhaseEnd(w *World, ev *event) {
 	asked := uint64(w.finalChecks.sent + w.finalChecks.readiness.probes)
 	if asked > ev.a { // the final requests are making progress
-		w.after(int64(w.plan.Liveness)+finalCheckTime, onLivenessPhaseEnd, asked, 0, nil)
+		w.after(int64(w.plan.Liveness)+w.finalRequestTime(), onLivenessPhaseEnd, asked, 0, nil)
 		return
 	}
 	// The lease of plan.Idle may outlast the phase. checkLeasesExpire bounds how long it stays.

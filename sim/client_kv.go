@@ -104,7 +104,7 @@ func (c *client) begin(k *call) {
 		k.value = valueOf(c.w.plan, o)
 	}
 	if k.isFinalCheck {
-		k.op.Deadline = c.w.now + finalCheckTime
+		k.op.Deadline = c.w.now + c.w.finalRequestTime()
 	}
 	switch o.Do {
 	case plan.List, plan.Past, plan.Pages:
