@@ -6,10 +6,6 @@ import (
 )
 
 const (
-	// graceNanos is for how long writes must be wasted, with gaps below wasteGapNanosMax, before
-	// the first episode. That allows for the backlog that a pause leaves.
-	graceNanos       = 4_000_000_000
-	wasteGapNanosMax = 10_000_000_000
 	// episodeNanos is for how long new writes are part of an episode.
 	episodeNanos = 6_000_000_000
 	// memoryNanos is for how long a wasted write can start episodes. Finding out again when callers
@@ -24,7 +20,6 @@ const (
 // ends the episodes for them.
 type callerClass struct {
 	wastedAt int64 // when a write was last wasted; 0: never
-	graceEnd int64
 	// episodeEnd is the time before which a write must have arrived to be part of an episode, or 0.
 	// It stays part of it afterwards. Otherwise the held writes would be sent just as their callers
 	// leave.
@@ -40,11 +35,7 @@ type callerClass struct {
 
 // noteWait records how long a wasted write of that age has waited.
 func (c *callerClass) noteWait(now, waited, age int64) {
-	isFirst := c.wastedAt == 0 || now-c.wastedAt >= wasteGapNanosMax
-	if isFirst {
-		c.graceEnd = now + graceNanos
-	}
-	if !c.remembers(now) && (isFirst || c.forgetAt != 0) {
+	if !c.remembers(now) && (isFirstWaste(now, c.wastedAt) || c.forgetAt != 0) {
 		c.forgetAt, c.hangUp, c.timeout, c.flight, c.waitMax = 0, 0, 0, 0, math.MaxInt64
 	}
 	c.wastedAt, c.waitMax = now, min(c.waitMax, max(WaitNanos, waited-marginNanos))
@@ -84,11 +75,11 @@ func (c *callerClass) remembers(now int64) bool { return c.forgetAt != 0 && now 
 
 func (c *callerClass) isInEpisode(w *Write) bool { return w.Arrived < c.episodeEnd }
 
-// isTooLate reports whether a late write has less time left than the wasted ones had when they were
-// sent. Between two episodes that happens to retries, which arrive with a part of their timeout.
+// isTooLate reports whether a write has less time left than the wasted ones had when they were
+// sent. That happens to retries, and to writes that have waited in a full pipeline.
 func (c *callerClass) isTooLate(now int64, w *Write) bool {
-	age := now - w.Arrived
-	return c.remembers(now) && age >= WaitNanos && w.Timeout <= c.timeout && w.Timeout-age < c.flight
+	left := w.Arrived + w.Timeout - now
+	return c.remembers(now) && w.Timeout <= c.timeout && left < c.flight
 }
 
 // judge returns the verdict on an ordinary write that is part of an episode.

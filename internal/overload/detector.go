@@ -18,6 +18,10 @@ const (
 	// were lately sent. Both counts are halved every halfLifeNanos.
 	wastedPartMin = 8
 	halfLifeNanos = 2_000_000_000
+	// graceNanos is for how long writes must be wasted, with gaps below wasteGapNanosMax, before
+	// the first episode. That allows for the backlog that a pause leaves.
+	graceNanos       = 4_000_000_000
+	wasteGapNanosMax = 10_000_000_000
 	// calmNanos without a late write end an overload.
 	calmNanos = 3_000_000_000
 	// reportNanos is for how long after an episode the overload is reported. It covers the time in
@@ -30,6 +34,9 @@ type detector struct {
 	sentAt, lateAt         int64 // when a write was last sent, and when one was last late
 	sentBytes, wastedBytes int
 	halvedAt               int64
+	// graceEnd is when the waste may start the first episode. All classes share it, because an age
+	// drifts if writes have also waited before they reached the queue.
+	graceEnd, wastedAt int64
 	// classes divides the callers by the age at which they leave: below about 1, 2, 4, 8 or 16 s,
 	// or later. A wait that is too long for impatient callers must not get patient ones refused.
 	classes [6]callerClass
@@ -59,6 +66,7 @@ func (d *detector) noteWait(now, waited int64) {
 	}
 	if d.isCalm(now) {
 		clear(d.classes[:])
+		d.wastedAt = 0
 	}
 	d.lateAt = now
 }
@@ -78,17 +86,20 @@ func (d *detector) noteWaste(now, age int64, w SentWrite) {
 	if w.waited < WaitNanos || now-d.sentAt >= pauseNanos {
 		return
 	}
-	class := min(bits.Len64(uint64(age)>>30), len(d.classes)-1)
-	c := &d.classes[class]
+	if isFirstWaste(now, d.wastedAt) {
+		d.graceEnd = now + graceNanos
+	}
+	d.wastedAt, d.wastedBytes = now, d.wastedBytes+w.bytes
+	c := &d.classes[min(bits.Len64(uint64(age)>>30), len(d.classes)-1)]
 	c.noteWait(now, w.waited, age)
-	d.wastedBytes += w.bytes
-	// An overload that is known needs no grace. That includes callers with less time, such as those
-	// that retry a refused write.
-	isKnown := slices.ContainsFunc(d.classes[class:], func(c callerClass) bool { return c.hadEpisode(now) })
-	if (isKnown || now >= c.graceEnd) && d.wastedBytes*wastedPartMin >= d.sentBytes {
+	isLasting := now >= d.graceEnd || d.MayRefuse(now)
+	if isLasting && d.wastedBytes*wastedPartMin >= d.sentBytes {
 		c.notePatience(now, age, w.timeout)
 	}
 }
+
+// isFirstWaste reports whether a wasted write begins a series. lastAt is 0 if there was none.
+func isFirstWaste(now, lastAt int64) bool { return lastAt == 0 || now-lastAt >= wasteGapNanosMax }
 
 // MayRefuse reports whether there has lately been an episode. If not, nothing is refused.
 func (d *detector) MayRefuse(now int64) bool {

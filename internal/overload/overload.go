@@ -21,8 +21,8 @@
 //
 // No queue can distinguish a lasting overload from callers that retry as soon as they fail, so an
 // episode is short. The queue is then served in order again, and the next episode starts just
-// before writes wait as long as the wasted ones did. A load that fits never gets there. Between
-// episodes, only a late write with less time left than the wasted ones had is refused.
+// before writes wait as long as the wasted ones did. A load that fits never gets there. In and
+// between episodes, a write with less time left than the wasted ones had is refused.
 //
 // Keep-alives always overtake, and so do small puts with a TTL, which renew their key. Such a put
 // waits only if it alone would expire the key of a larger one, by advancing log time past it.
@@ -142,10 +142,10 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 		w, v := &writes[i], send
 		isAtRisk := now-w.Arrived >= w.Timeout/2
 		for _, c := range classes {
-			if c.isInEpisode(w) {
-				v, isAtRisk = max(v, c.judge(now, w)), true
-			} else if c.isTooLate(now, w) {
+			if c.isTooLate(now, w) {
 				v, isAtRisk = refuse, true
+			} else if c.isInEpisode(w) {
+				v, isAtRisk = max(v, c.judge(now, w)), true
 			}
 		}
 		isSmallRefresh := w.isRefresh() && w.Size < smallRefresh
