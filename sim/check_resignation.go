@@ -39,8 +39,9 @@ func (c *protocolChecker) checkResignation(p *process, b *nodeState, events []cl
 		}
 		c.w.probe(probeResignation)
 		term := p.role.Term
-		c.w.afterFunc(0, func() { c.checkOpenWrites(p, term) }) // once the step's replies are counted
-		c.w.availability.stalledSince = c.w.now                 // the others get the usual time for an election
+		// The check runs once the step's replies are counted.
+		c.w.afterFunc(0, func() { c.checkOpenWrites(p, term) })
+		c.w.availability.stalledSince = c.w.now // the others get the usual time for an election
 		r.count, r.deferUntil = r.count+1, b.ticks+patienceElections*elections
 	}
 	for i := range events {

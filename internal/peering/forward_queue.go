@@ -85,7 +85,7 @@ type ForwardQueue struct {
 	queued   []EncodedCall                 // in the order of their arrival
 	bytes    int                           // of queued
 	inFlight map[uint64]overload.SentWrite // the sent and unanswered calls by id
-	canceled []uint64                      // withdrawn calls in flight whose FrameCancel is not sent yet
+	canceled []uint64                      // calls in flight whose FrameCancel is not sent yet
 	owed     int                           // the calls without a result; only for assertions
 
 	overload  overload.Triage
