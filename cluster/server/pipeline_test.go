@@ -383,6 +383,11 @@ func TestPipelineStress(t *testing.T) {
 					t.Errorf("%v", r)
 				}
 			}
+			// The server counts a result as in flight until its send returns, which may be after
+			// the client has received it. The stream ends after that.
+			if _, err := p.Recv(); !errors.Is(err, io.EOF) {
+				t.Errorf("the stream ends with %v", err)
+			}
 		})
 	}
 	clients.Wait()
