@@ -20,6 +20,10 @@ import (
 // its own context lasts.
 var errOutcomeUnknown = status.Error(codes.Unknown, rpctypes.ErrorDesc(rpctypes.ErrGRPCTimeout))
 
+// errWatchOverloaded ends a watch stream if the node has no room for the read that begins a watch.
+// It has the text of etcd's "too many requests", but a code after which clientv3 resumes.
+var errWatchOverloaded = status.Error(codes.Unavailable, rpctypes.ErrorDesc(rpctypes.ErrGRPCRequestTooManyRequests))
+
 // errorsByReason maps the reasons of Lockstep's API to etcd's errors, whose texts clients compare.
 var errorsByReason = map[outcome.Reason]error{
 	outcome.ReasonNotLeader:        rpctypes.ErrGRPCLeaderChanged,

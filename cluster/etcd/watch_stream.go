@@ -207,11 +207,14 @@ func isResumable(err error) bool {
 }
 
 // interruptionError returns the error that ends a stream whose watches should resume on another
-// node. That is etcd's "server stopped", or "no leader" if that is the cause and the client has set
-// require-leader. Other clients must not get "no leader", because clientv3 then cancels its
-// watches.
+// node. That is etcd's "server stopped", unless the node is overloaded, or has no leader and the
+// client has set require-leader. Other clients must not get "no leader", because clientv3 then
+// cancels its watches.
 func (w *watchStream) interruptionError(err error) error {
-	if reasonOf(err) == outcome.ReasonNoLeader && requiresLeader(w.ctx) {
+	switch reason := reasonOf(err); {
+	case reason == outcome.ReasonOverloaded:
+		return errWatchOverloaded
+	case reason == outcome.ReasonNoLeader && requiresLeader(w.ctx):
 		return rpctypes.ErrGRPCNoLeader
 	}
 	return rpctypes.ErrGRPCStopped

@@ -109,3 +109,21 @@ func TestEtcdWatchesEndWithTheirNode(t *testing.T) {
 		require.Equal(t, codes.Unavailable, status.Code(errorOf(stream.Recv())))
 	})
 }
+
+// Seed 100168 of complete nodes: a node that was only busy said "server stopped".
+func TestAnEtcdWatchThatFindsNoRoomSaysSo(t *testing.T) {
+	g, c := withoutQuorum(t, func(c *Config) {
+		withoutRequestTimeout(c)
+		c.Server.PendingMax = 2
+	})
+	g.members[0].startWaiting(c)
+	ctx := metadata.AppendToOutgoingContext(testContext(t), rpctypes.MetadataClientAPIVersionKey, "3.7")
+	stream, err := c.Watch(ctx)
+	require.NoError(t, err)
+	create := &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{Key: []byte("w")}}
+	require.NoError(t, stream.Send(&pb.WatchRequest{RequestUnion: create}))
+
+	_, err = stream.Recv()
+	require.Equal(t, codes.Unavailable, status.Code(err), "clientv3 cancels its watches after other codes")
+	require.ErrorIs(t, rpctypes.Error(err), rpctypes.ErrTooManyRequests)
+}
