@@ -96,9 +96,9 @@ const (
 
 // closedInHandshake is the error message for a connection that the node closed at once. A node that
 // expects TLS does that to a plain-text client, and a node that requires a client certificate often
-// does it, too.
+// does it, too. So does a node that has no connection left.
 const closedInHandshake = "the node closed the connection during the handshake: " +
-	"it may require TLS or a client certificate, or this is not its gRPC port"
+	"it may require TLS or a client certificate, have reached server.connections-max, or not serve gRPC on this port"
 
 // ErrorMessage returns the message of a gRPC error. For a failed connection it returns only the
 // cause, without the prefixes that gRPC adds.
