@@ -12,7 +12,9 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 )
 
@@ -195,7 +197,8 @@ func (c *etcdWatcher) emitResponse(r *pb.WatchResponse) {
 // backoff.
 func (c *etcdWatcher) handleEnd(s *etcdWatchStream, err error) {
 	s.emitReturn(nil, err)
-	resumes := err == rpctypes.ErrGRPCStopped || (err == rpctypes.ErrGRPCNoLeader && s.requiresLeader)
+	overloaded := status.Code(err) == codes.Unavailable && rpctypes.Error(err) == rpctypes.ErrTooManyRequests
+	resumes := err == rpctypes.ErrGRPCStopped || overloaded || (err == rpctypes.ErrGRPCNoLeader && s.requiresLeader)
 	if s.ctx.Err() == nil && err != errConnectionLost && (!resumes || (!s.Disturbed && !s.isInterrupted())) {
 		s.fail("the stream ends with the error %v", err)
 	}
