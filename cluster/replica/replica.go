@@ -264,7 +264,7 @@ func (r *Replica) onReply(reply *cluster.Reply) {
 		// The node that did not answer in time may no longer lead, and the client would go there.
 		reply.Leader = r.role.Leader
 	}
-	r.settleResend(e, *reply)
+	r.settleResends(e, *reply)
 	if !r.retry(reply, e) {
 		r.respond(reply.ID, e, *reply)
 	}

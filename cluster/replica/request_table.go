@@ -21,8 +21,8 @@ type openRequest struct {
 	began        int64
 	// statedDeadline is Deadline as it was before cancelWrites shortened it.
 	statedDeadline int64
-	joined         bool   // it is a resend that waits for its original; see resend.go
-	resend         uint64 // the id of the last request that has joined it, or 0
+	joined         bool     // it is a resend that waits for its original; see resend.go
+	resends        []uint64 // the requests that have joined it
 }
 
 // requestTable holds the open requests under ids that are not reused: the low 32 bits of an id are
@@ -111,7 +111,7 @@ func (t *requestTable) expired(now int64) []uint64 {
 func (t *requestTable) cancelWrites(owners map[any]bool, now int64) {
 	for i := uint32(0); i < t.length && len(owners) > 0; i++ {
 		e := t.at(i)
-		if e.Kind != Write || !owners[e.Owner] || e.resend != 0 {
+		if e.Kind != Write || !owners[e.Owner] || len(e.resends) > 0 {
 			continue
 		}
 		deadline := e.began + overload.WaitNanos

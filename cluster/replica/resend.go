@@ -2,6 +2,7 @@ package replica
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/overload"
@@ -17,6 +18,10 @@ import (
 // resendNanos is for how long a session's write outlasts its cancellation. A client that does not
 // use a pipeline cancels an attempt before it makes the next.
 const resendNanos = 200_000_000
+
+// resendsMax bounds the open requests that have joined one write. Each may still have a caller. The
+// Go client sends four by default. A further resend is dispatched like a new request.
+const resendsMax = 6
 
 // sessionWrite identifies a write over all its attempts.
 type sessionWrite struct{ session, sequence uint64 }
@@ -60,10 +65,11 @@ func (r *Replica) join(id uint64, e *openRequest) bool {
 	if original == nil || !r.isWithLeader(original) || !isSameWrite(*original.Command, *e.Command) {
 		return false
 	}
-	if r.requests.get(original.resend) != nil {
-		r.expireRequest(original.resend) // its client has given up on it
+	original.resends = slices.DeleteFunc(original.resends, func(id uint64) bool { return r.requests.get(id) == nil })
+	if len(original.resends) == resendsMax {
+		return false
 	}
-	e.joined, original.resend = true, id
+	e.joined, original.resends = true, append(original.resends, id)
 	original.Deadline = original.statedDeadline // it has a caller again
 	return true
 }
@@ -75,24 +81,25 @@ func isSameWrite(a, b kv.Command) bool {
 	return bytes.Equal(encode(&a), encode(&b))
 }
 
-// settleResend passes the reply to an original on to its resend if it is Done. Otherwise it queues
-// the resend to be dispatched.
-func (r *Replica) settleResend(original *openRequest, reply cluster.Reply) {
-	id := original.resend
-	original.resend = 0
-	switch e := r.requests.get(id); {
-	case e == nil: // there is none, or its deadline has passed
-	case reply.Outcome == cluster.Done:
-		r.respond(id, e, reply)
-	default:
-		e.joined, e.waiting = false, true
-		r.waiting, r.dispatchDue = append(r.waiting, id), true
+// settleResends passes the reply to an original on to its resends if it is Done. Otherwise it
+// queues them to be dispatched.
+func (r *Replica) settleResends(original *openRequest, reply cluster.Reply) {
+	for _, id := range original.resends {
+		switch e := r.requests.get(id); {
+		case e == nil: // its deadline has passed
+		case reply.Outcome == cluster.Done:
+			r.respond(id, e, reply)
+		default:
+			e.joined, e.waiting = false, true
+			r.waiting, r.dispatchDue = append(r.waiting, id), true
+		}
 	}
+	original.resends = nil
 }
 
 // releaseResends queues all resends to be dispatched, because the leader has changed.
 func (r *Replica) releaseResends() {
 	for _, id := range r.requests.all() {
-		r.settleResend(r.requests.get(id), cluster.Reply{Outcome: cluster.Unknown})
+		r.settleResends(r.requests.get(id), cluster.Reply{Outcome: cluster.Unknown})
 	}
 }

@@ -60,10 +60,6 @@ func TestAResendSharesTheResultOfItsOriginal(t *testing.T) {
 			s.at.inbox.Cancel(s.original)
 			s.at.turn()
 		}
-		for range rapid.IntRange(0, 2).Draw(t, "earlier resends") {
-			s.send(s.at, s.command, 0)
-			s.at.turn()
-		}
 		s.command.Acknowledged = 1
 		resend := s.send(rapid.SampledFrom([]*member{s.at, s.leader}).Draw(t, "node"), s.command, 0)
 		s.stall(0)
@@ -71,6 +67,22 @@ func TestAResendSharesTheResultOfItsOriginal(t *testing.T) {
 		require.Equal(t, cluster.Done, resend.reply.Outcome)
 		require.False(t, resend.reply.Result.Replayed, "the resend is not in the log")
 		require.Equal(t, s.leader.machine.Revision(), resend.reply.Result.Revision)
+	})
+}
+
+func TestEveryOpenResendGetsTheResult(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		s := newSlowWrite(t)
+		resends := make([]*clientRequest, rapid.IntRange(2, 7).Draw(t, "resends"))
+		for i := range resends {
+			resends[i] = s.send(s.at, s.command, 0)
+			s.at.turn()
+		}
+		s.settle()
+		for i, resend := range resends {
+			require.Equal(t, cluster.Done, resend.reply.Outcome, "resend %d", i)
+			require.Equal(t, s.original.reply.Result.Revision, resend.reply.Result.Revision)
+		}
 	})
 }
 
