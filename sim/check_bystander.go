@@ -13,7 +13,8 @@ var (
 
 // checkPatientCall verifies that a call of the bystander or the import, named by who, is done. A
 // plan with a load keeps its leader and a quorum. So the only cause for a failure is an overload in
-// which a write may have to wait for longer than its deadline. Such a failure is counted.
+// which a write of the import may have to wait for longer than its deadline. Such a failure is
+// counted. The bystander's writes are small, so they overtake in time.
 func (c *loadClient) checkPatientCall(who string, k *rpc, sent int64, d *policy.Decision) {
 	w, load := c.w, &c.w.plan.Load
 	sinceEnd := plan.Duration(sent - c.end())
@@ -29,6 +30,9 @@ func (c *loadClient) checkPatientCall(who string, k *rpc, sent int64, d *policy.
 	case recovered:
 		w.fail("bystander", "%s %d of the %s is %v (%v), though the overload ended %v before it began",
 			k.what, k.number, who, d.Outcome, d.Reason, sinceEnd)
+	case who == "bystander":
+		w.fail("bystander", "%s %d of the bystander is %v (%v), though it is small enough to overtake",
+			k.what, k.number, d.Outcome, d.Reason)
 	case load.Wait <= w.plan.Clients.Deadline:
 		w.fail("bystander", "%s %d of the %s is %v (%v), though it can outlast a wait of %v",
 			k.what, k.number, who, d.Outcome, d.Reason, load.Wait)

@@ -32,9 +32,9 @@ type Load struct {
 	// TTL, and watches. If Node.RequestKeyTime is set, it sends a copy of each small write just
 	// within that time.
 	Bystander bool `yaml:"bystander,omitempty"`
-	// Wait is the longest that the rates may make a write wait. Every call of the import and the
-	// bystander must succeed, unless Wait exceeds Clients.Deadline. In that case only those must
-	// that begin OverloadRecoveryTime after For.
+	// Wait is the longest that the rates may make a padded put wait. Every put of the import must
+	// succeed, unless Wait exceeds Clients.Deadline. In that case only those must that begin
+	// OverloadRecoveryTime after For.
 	Wait Duration `yaml:"wait,omitempty"`
 	// AtFollower sends all requests to a follower instead of the leader. It needs Clients.Forward.
 	AtFollower bool `yaml:"at_follower,omitempty"`
