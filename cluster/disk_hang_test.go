@@ -206,7 +206,6 @@ func TestALeaderWithASlowDiskStays(t *testing.T) {
 	require.Equal(t, Leader, s.state(1))
 }
 
-// Neither by itself nor when it is asked to: it could not even write its own vote.
 func TestALeaderWithASlowDiskOutlastsThreeSyncsButNoHang(t *testing.T) {
 	s := newHangScenario(t, 3)
 	election := s.nodes[1].node.config.ElectionTicks
@@ -225,6 +224,7 @@ func TestALeaderWithASlowDiskOutlastsThreeSyncsButNoHang(t *testing.T) {
 	require.False(t, appendFor(2*hangElections*election+1))
 }
 
+// Neither by itself nor when it is asked to: it could not even write its own vote.
 func TestANodeWhoseDiskHangsDoesNotCampaign(t *testing.T) {
 	s := newHangScenario(t, 3)
 	s.hangs[3] = true

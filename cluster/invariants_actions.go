@@ -97,7 +97,7 @@ func (n *Node) assertAdmitted(q *queuedProposal) {
 		return
 	}
 	ahead, data := n.proposals.queuedBytes-q.memory(), n.machine.DataBytes()+n.proposals.growth
-	room, quota := QueueLimit(q.command, n.config.PendingBytesMax), cmp.Or(n.config.DataBytesMax, data)
+	room, quota := n.queuedBytesMax(q.command), cmp.Or(n.config.DataBytesMax, data)
 	invariant.Assert(ahead < room, "a command is queued after fewer than %d bytes, not %d", room, ahead)
 	invariant.Assert(!n.transfer.active, "no command is queued during the transfer to node %d", n.transfer.to)
 	invariant.Assert(q.cost.Puts == 0 || !n.diskLow, "%d puts are queued only with disk space", q.cost.Puts)

@@ -1,8 +1,6 @@
 package cluster
 
 import (
-	"math"
-
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -50,12 +48,6 @@ func (t *logTime) takeMillis(now int64) (millis uint64) {
 	return uint64(passed)
 }
 
-// millisAt returns the most that the replicated clock can show once entries have added the time up
-// to now.
-func (t *logTime) millisAt(now int64) uint64 {
-	return t.loggedMillis + uint64(now-t.loggedUntil)/nanosPerMilli
-}
-
 // batchTime returns the time on this node's clock up to which the next log entry may advance the
 // replicated clock, by which leases and request keys expire. The entry holds commands, and
 // remaining stay queued. The result is:
@@ -86,19 +78,8 @@ func (n *Node) mayLoseRequestKey(q *queuedProposal) bool {
 	if len(q.command.RequestKey) == 0 || n.machine.Version() < 2 {
 		return false
 	}
-	return n.logTime.millisAt(n.clock.now) >= n.machine.RequestKeyExpiry(q.command.RequestKey)
-}
-
-// mayLoseKey reports whether the key of a put could expire if an entry advanced log time up to now.
-func (n *Node) mayLoseKey(q *queuedProposal) bool {
-	if q.keyExpiry == 0 {
-		q.keyExpiry = math.MaxUint64
-		item, _, _ := n.machine.Get(q.command.Key)
-		if lease, found := n.machine.Lease(item.Lease); found {
-			q.keyExpiry = n.machine.LogTime() + lease.RemainingMillis
-		}
-	}
-	return n.logTime.millisAt(n.clock.now) >= q.keyExpiry
+	unlogged := uint64(n.clock.now-n.logTime.loggedUntil) / nanosPerMilli
+	return n.logTime.loggedMillis+unlogged >= n.machine.RequestKeyExpiry(q.command.RequestKey)
 }
 
 // logTimeNanos is the longest that a leader waits for a client's write before it proposes an empty

@@ -90,8 +90,6 @@ func (n *Node) queuedWrites() []overload.Write {
 		w.Size = max(q.bytes, q.cost.Work()*batchBytes/batchWork)
 		if n.mayLoseRequestKey(q) {
 			w.Kind = overload.Urgent
-		} else if w.Kind == overload.Refresh && n.mayLoseKey(q) {
-			w.Kind = overload.Expiring
 		}
 		p.writes = append(p.writes, w)
 	}
@@ -158,19 +156,13 @@ func (n *Node) timeLinks() {
 	}
 }
 
-// commitWaitsForDisk reports whether this leader's disk is busy, or that of a follower that the
-// quorum needs. A follower whose disk hangs is always busy, but the others commit without it.
+// commitWaitsForDisk reports whether this leader's disk is busy, or that of a follower that keeps
+// up with the commit index. A follower that lags says nothing about the quorum: its disk may hang,
+// or be idle because its link is slow.
 func (n *Node) commitWaitsForDisk() bool {
-	idle, busy := 1, 0 // this leader is idle, and sends itself no heartbeats
-	for _, v := range n.stall.voters {
-		silence := n.clock.ticks - v.respondedAt
-		switch {
-		case v.respondedAt == 0, silence >= responseElections*uint64(n.config.ElectionTicks):
-		case v.flags&flagDiskIdle != 0:
-			idle++
-		default:
-			busy++
-		}
-	}
-	return n.appendTicks() > 1 || (busy > 0 && 2*idle <= len(n.stall.voters))
+	silenceMax := responseElections * uint64(n.config.ElectionTicks)
+	return n.appendTicks() > 1 || slices.ContainsFunc(n.stall.voters, func(v voterProgress) bool {
+		responds := v.respondedAt > 0 && n.clock.ticks-v.respondedAt < silenceMax
+		return responds && v.flags&flagDiskIdle == 0 && v.match >= n.stall.commit
+	})
 }

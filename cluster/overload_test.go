@@ -378,6 +378,15 @@ func TestAHungDiskThatTheQuorumDoesNotNeedLeavesBatchesSmall(t *testing.T) {
 	require.InDelta(t, 2*loadValueBytes, s.nodes[1].node.proposals.batchLimit.bytes, loadValueBytes)
 }
 
+func TestAnIdleDiskThatTheQuorumCannotUseLeavesBatchesLarge(t *testing.T) {
+	s := newLoadScenario(t, 0, 16)
+	s.nodes[3].crashed, s.offered = false, patientCaller
+	s.lost = func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgApp && m.GetTo() == 3 }
+	s.offer(10, 40)
+	require.Zero(t, s.nodes[1].node.proposals.batchLimit.bytes)
+	require.Equal(t, 400, s.result(0, 40).done)
+}
+
 func TestASlowDiskKeepsItsLargeBatches(t *testing.T) {
 	s := newLoadScenario(t, 0, 2*ticksPerSecond)
 	s.closedBy = 40
@@ -442,21 +451,40 @@ func TestARenewalOvertakesAndIsNotBackdated(t *testing.T) {
 	}
 }
 
-func TestASmallRefreshDoesNotExpireTheKeyOfALargeOne(t *testing.T) {
+// The cache's own keys are always about to expire, since its puts wait for longer than their TTL.
+func TestASmallRefreshDoesNotWaitForLargePutsWithATTL(t *testing.T) {
 	s := newLoadScenario(t, 10, 0)
-	large := kv.Command{Kind: kv.Put, Key: []byte("large"), Value: make([]byte, 5*loadValueBytes), KeyTTLMillis: 4000}
-	s.send(&large, patientCaller)
+	refresh := kv.Command{Kind: kv.Put, Key: []byte("service"), KeyTTLMillis: 4000}
+	s.send(&refresh, patientCaller)
 	s.result(0, 0)
-	s.sendPuts(80, loadValueBytes, patientCaller)
-	refresh := s.send(&large, patientCaller)
-	for refresh.ended == 0 {
-		if s.tick%ticksPerSecond == 0 {
-			s.send(&kv.Command{Kind: kv.Put, Key: []byte("small"), KeyTTLMillis: 60_000}, patientCaller)
+	for range 20 {
+		for i := len(s.open); i < 50; i++ {
+			key, value := []byte{'c', byte(i % 10)}, make([]byte, loadValueBytes)
+			s.send(&kv.Command{Kind: kv.Put, Key: key, Value: value, KeyTTLMillis: 2000}, patientCaller)
 		}
-		s.advance()
+		w := s.send(&refresh, patientCaller)
+		for w.ended == 0 {
+			s.advance()
+		}
+		require.True(t, w.reply.Result.Existed, "at tick %d", s.tick)
+		s.offer(0, 1)
 	}
-	require.Greater(t, refresh.ended-refresh.began, 6*ticksPerSecond)
-	require.True(t, refresh.reply.Result.Existed)
+}
+
+func TestASmallRefreshFindsRoomInAFullQueue(t *testing.T) {
+	s := newLoadScenario(t, 10, 0)
+	s.nodes[1].node.config.PendingBytesMax = 64 * loadValueBytes
+	cached := kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, loadValueBytes), KeyTTLMillis: 4000}
+	for range 100 {
+		s.send(&cached, hangsUp(10))
+	}
+	refresh := s.send(&kv.Command{Kind: kv.Put, Key: []byte("service"), KeyTTLMillis: 4000}, patientCaller)
+	for range 1000 { // these must leave room for a keep-alive
+		s.send(&kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, 1000), KeyTTLMillis: 4000}, hangsUp(10))
+	}
+	s.offer(0, 1)
+	require.Greater(t, s.result(0, 1).overloaded, 900)
+	require.Equal(t, Done, refresh.reply.Outcome)
 }
 
 func TestWritesThatPassARetryDoNotExpireItsRequestKey(t *testing.T) {

@@ -19,11 +19,10 @@ type queuedProposal struct {
 	bytes   int // encoded size
 	cost    kv.Cost
 	// growth is the most bytes that the command can add to the stored data; see maxGrowth.
-	growth    int64
-	deadline  uint64 // in ticks
-	arrived   int64  // clock.now on arrival
-	timeout   int64  // in nanoseconds from its arrival
-	keyExpiry uint64 // in log time; 0 until mayLoseKey has looked it up
+	growth   int64
+	deadline uint64 // in ticks
+	arrived  int64  // clock.now on arrival
+	timeout  int64  // in nanoseconds from its arrival
 }
 
 // pendingProposal is a command that this node has put into a log entry since it started, and that
@@ -146,7 +145,7 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 	case len(n.outdatedMembers(c.BatchVersion())) > 0:
 		return ReasonMembersBehind
 	case len(p.queue)+p.open >= QueueLimit(c, n.config.PendingMax) ||
-		p.queuedBytes >= QueueLimit(c, n.config.PendingBytesMax):
+		p.queuedBytes >= n.queuedBytesMax(c):
 		return ReasonOverloaded
 	case !n.machine.ReserveResult(c, n.sessionBytesMax()):
 		return ReasonOverloaded
@@ -190,6 +189,11 @@ func QueueLimit(c *kv.Command, limit int) int {
 }
 
 func hasReservedRoom(c *kv.Command) bool { return c.Kind == kv.KeepAlive || c.Kind == kv.RevokeLease }
+
+// queuedBytesMax returns the bound on the queue's bytes that applies to the command c.
+func (n *Node) queuedBytesMax(c *kv.Command) int {
+	return overload.BytesLimit(overload.KindOf(c), len(c.Key)+len(c.Value), n.config.PendingBytesMax)
+}
 
 // maxGrowth returns an upper bound of what a command adds to kv.Machine.DataBytes. It uses the
 // encoded size, which exceeds that of the keys and values.

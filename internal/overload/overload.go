@@ -24,9 +24,8 @@
 // before writes wait as long as the wasted ones did. A load that fits never gets there. In and
 // between episodes, a write with less time left than the wasted ones had is refused.
 //
-// Keep-alives always overtake, and so do small puts with a TTL, which renew their key. Such a put
-// waits only if it alone would expire the key of a larger one, by advancing log time past it.
-// Outside of an episode, other small writes overtake once half of their timeout has passed.
+// Keep-alives always overtake, and so do small puts with a TTL, which renew their key. Outside of
+// an episode, other small writes overtake once half of their timeout has passed.
 package overload
 
 import (
@@ -47,7 +46,6 @@ type Kind uint8
 const (
 	Ordinary Kind = iota
 	Refresh       // an ordinary write that always overtakes if it is small
-	Expiring      // a Refresh whose key would expire if a later write passed it
 	Exempt        // is never held or refused, because it relieves the cluster or repairs it
 	Urgent        // is exempt and overtakes; no write that arrived later passes it
 )
@@ -65,6 +63,22 @@ func KindOf(c *kv.Command) Kind {
 	return Ordinary
 }
 
+// refreshBytesMax is the size of the largest Refresh that has reserved room in a full queue.
+const refreshBytesMax = 4 << 10
+
+// BytesLimit returns the bound on a queue's bytes for a write of that kind and size, given the
+// bound for ordinary writes. Nothing must expire because other clients have filled the queue. A
+// flood of puts with a TTL leaves half of the reserve to keep-alives.
+func BytesLimit(kind Kind, bytes, limit int) int {
+	switch {
+	case kind == Urgent, kind == Exempt:
+		return limit + limit/4
+	case kind == Refresh && bytes <= refreshBytesMax:
+		return limit + limit/8
+	}
+	return limit
+}
+
 // Write describes a queued write. Times are in nanoseconds.
 type Write struct {
 	Kind    Kind
@@ -73,9 +87,7 @@ type Write struct {
 	Timeout int64 // from its arrival
 }
 
-func (w *Write) isRefresh() bool { return w.Kind == Refresh || w.Kind == Expiring }
-
-// verdict is what happens to a write. Of several that apply, the highest counts.
+// verdict is what happens to a write. If the classes of callers disagree, the highest counts.
 type verdict uint8
 
 const (
@@ -135,8 +147,7 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 	}
 	classes := t.observe(now, writes[:surplus])
 	smallRefresh, small := smallSizes(writes, batchSize/4)
-	overtaking, isBlocked := 0, false
-	var blocked []int // small refreshes that must not expire an earlier one's key by overtaking
+	overtaking := 0
 	t.verdicts = t.verdicts[:0]
 	for i := range writes {
 		w, v := &writes[i], send
@@ -148,22 +159,17 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 				v, isAtRisk = max(v, c.judge(now, w)), true
 			}
 		}
-		isSmallRefresh := w.isRefresh() && w.Size < smallRefresh
-		overtakes := w.Kind == Urgent || isSmallRefresh || (isAtRisk && w.Size < small)
+		renews := w.Kind == Urgent || (w.Kind == Refresh && w.Size < smallRefresh)
+		overtakes := renews || (isAtRisk && w.Size < small)
 		switch {
-		case isSmallRefresh && isBlocked && !isAtRisk:
-			blocked = append(blocked, i)
 		case overtakes && overtaking < OvertakingMax:
-			for _, earlier := range blocked { // their own keys would expire otherwise
-				t.verdicts[earlier] = overtake
-			}
-			v, overtaking, blocked = overtake, overtaking+1+len(blocked), nil
+			v = overtake
+			overtaking++
 		case overtakes, w.Kind == Exempt:
 			v = send
 		case v == refuse && i >= surplus:
 			v = hold
 		}
-		isBlocked = isBlocked || (w.Kind == Expiring && v != overtake)
 		t.verdicts = append(t.verdicts, v)
 	}
 	return t.verdicts
@@ -177,7 +183,7 @@ func smallSizes(writes []Write, room int) (smallRefresh, small int) {
 	for i := range writes {
 		w := &writes[i]
 		all.add(w.Size)
-		if w.isRefresh() {
+		if w.Kind == Refresh {
 			refreshes.add(w.Size)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // The limits of the requests that one node forwards to another.
 const (
 	forwardCallsMax  = 65536    // queued or unanswered at the sender
-	forwardBytesMax  = 64 << 20 // of the queued calls, as encoded, unless there is only one
+	forwardBytesMax  = 64 << 20 // of several queued calls, as encoded; see overload.BytesLimit
 	acceptedCallsMax = 65536    // unanswered at the receiver, on one connection
 	// callPacketBytes is the size of a packet of calls. A keep-alive can't overtake a packet.
 	callPacketBytes = 64 << 10
@@ -111,10 +111,11 @@ func (q *ForwardQueue) Push(c EncodedCall, now int64) cluster.Reason {
 	if !q.features.Traces {
 		c.trace = nil
 	}
+	bytesMax := overload.BytesLimit(c.write.Kind, c.write.Size, q.bytesMax)
 	switch {
 	case !q.open:
 		return cluster.ReasonNoLeader
-	case len(q.queued)+len(q.inFlight) >= q.callsMax, q.bytes > 0 && q.bytes+c.bytes() > q.bytesMax:
+	case len(q.queued)+len(q.inFlight) >= q.callsMax, q.bytes > 0 && q.bytes+c.bytes() > bytesMax:
 		return cluster.ReasonOverloaded
 	}
 	c.write.Arrived = now

@@ -167,6 +167,20 @@ func TestRenewalsOvertakeOtherCallsButNotEachOther(t *testing.T) {
 	require.Equal(t, []uint64{2, 4, 6, 1, 3, 5}, ids)
 }
 
+func TestRenewalsFindRoomInAFullQueue(t *testing.T) {
+	q := connectedQueue(Features{})
+	q.bytesMax = 100_000
+	ordinary, refresh := put("k", "v"), put("k", "v")
+	refresh.KeyTTLMillis = 5000
+	for _, c := range []*kv.Command{ordinary, refresh, {Kind: kv.KeepAlive, Lease: 1}} {
+		before := len(q.queued)
+		for q.Push(write(uint64(len(q.queued)), c, 0), 0) == cluster.ReasonNone {
+		}
+		require.Greater(t, len(q.queued), before+100, "%v", c)
+	}
+	require.InDelta(t, 125_000, q.bytes, 100)
+}
+
 func TestACallsTimeoutExcludesItsWait(t *testing.T) {
 	q := connectedQueue(Features{})
 	for i, timeout := range []time.Duration{5 * time.Second, time.Second, 0} {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
+	"github.com/lockstepdb/lockstep/internal/overload"
 )
 
 // recountedCallsMax is the length of the longest queue whose bytes an assertion recounts.
@@ -24,7 +25,8 @@ func (q *ForwardQueue) trackCalls(n int) {
 	invariant.Equal(len(q.queued)+len(q.inFlight), q.owed, "a call is queued or in flight until it has a result")
 	invariant.Assert(q.open || q.owed == 0, "%d calls wait only on a connected link", q.owed)
 	invariant.Assert(q.owed <= q.callsMax, "%d forwarded calls are at most %d", q.owed, q.callsMax)
-	invariant.Assert(size <= q.bytesMax || len(q.queued) == 1, "%d unsent bytes are at most %d", size, q.bytesMax)
+	bytesMax := overload.BytesLimit(overload.Urgent, 0, q.bytesMax)
+	invariant.Assert(size <= bytesMax || len(q.queued) == 1, "%d unsent bytes are at most %d", size, bytesMax)
 }
 
 // trackCalls records that calls were received or, if n is negative, answered. It then checks the

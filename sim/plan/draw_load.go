@@ -138,7 +138,8 @@ func (d *generator) overwriteLeaderEntries() {
 }
 
 // slowQuorum slows the link or the disk of node 2, and draws the bystander's neighbours. Node 1
-// leads. Node 3 is dead, has a hung disk, is slower still, or is as good as node 2.
+// leads. Node 3 is dead, has a hung disk, is as good as node 2, or is slower still, because of its
+// link or its disk.
 func (d *generator) slowQuorum() {
 	p, l := d.p, &d.p.Load
 	p.Clients.Padding = 2000
@@ -163,6 +164,11 @@ func (d *generator) slowQuorum() {
 	slower := Fault{Do: slow.Do, Rate: slow.Rate / 2, Latency: 2 * slow.Latency}
 	hung := Fault{Do: DiskHang}
 	third := pick(d, Fault{Do: Crash}, hung, hung, hung, slower, slow)
+	if slow.Do == DiskSlow && d.Below(2) == 0 {
+		third = Fault{Do: Narrow, Rate: rate / 4}
+	} else if slow.Do == Narrow && d.Below(8) == 0 {
+		third = Fault{Do: DiskSlow, Rate: rate / 4}
+	}
 	slow.At, slow.For, slow.Node = loadStart, p.Safety, Number(2)
 	third.At, third.For, third.Node = loadStart-second/2, p.Safety, Number(3)
 	d.addOperatorAction(loadStart-second, Transfer, 1)
