@@ -374,11 +374,15 @@ func (c *Client) giveUp(ctx context.Context, req *call, unsent bool) {
 func (c *Client) submitAnswer(ctx context.Context, req *call) {
 	now, random := c.now(), c.random()
 	a, d := &req.answer, &req.decision
-	if a.Reason == policy.ReasonNoAnswer && (ctx.Err() != nil || now >= req.op.Deadline) {
+	isOver := ctx.Err() != nil || now >= req.op.Deadline
+	if a.Reason == policy.ReasonNoAnswer && isOver {
 		c.giveUp(ctx, req, false)
 		return
 	}
-	req.noteFailure()
+	// An attempt that the end of the call has cut short must not hide why the earlier ones failed.
+	if !isOver || a.Reason != policy.ReasonUnreachable || req.message == "" {
+		req.noteFailure()
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	number := d.Node

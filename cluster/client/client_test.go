@@ -406,6 +406,26 @@ func TestNobodyThere(t *testing.T) {
 	})
 }
 
+// The call ends while its second attempt still waits for a connection.
+func TestTheEndOfACallDoesNotHideWhyItFailed(t *testing.T) {
+	bothModes(t, func(t *testing.T, mode func(*Config)) {
+		var c *Client
+		ctx, cancel := context.WithCancel(within(t, patience))
+		defer cancel()
+		check := &verification{done: make(chan struct{})}
+		c = connectTo(t, []string{closed.Address(t)}, mode, func(config *Config) {
+			config.OnRetry = func(Retry) {
+				c.mu.Lock()
+				defer c.mu.Unlock()
+				c.nodes[0].verification = check
+				time.AfterFunc(300*time.Millisecond, cancel)
+			}
+		})
+		_, err := c.Get(ctx, []byte("k"))
+		require.ErrorContains(t, err, "connection refused")
+	})
+}
+
 // Two of three nodes are down: the error has the survivor's reason, not the failed connections.
 func TestWhatANodeSaidIsKept(t *testing.T) {
 	t.Parallel()

@@ -174,7 +174,7 @@ func TestANameWithoutAnAddressIsReported(t *testing.T) {
 		e := refusal(t, func(limit time.Duration) error {
 			_, err := c.Get(within(t, limit), []byte("k"))
 			return err
-		}, func(e *RefusedError) bool { return e.Message != "" })
+		}, func(e *RefusedError) bool { return e.Attempts > 1 })
 		require.Equal(t, "lookup node.example: no such host", e.Message)
 		require.Equal(t, "node.example:9081", e.Node)
 	})
