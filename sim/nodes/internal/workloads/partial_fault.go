@@ -46,24 +46,29 @@ const (
 	plainBalancer = "a round-robin balancer"
 )
 
+// largeValue does not pass a wrong MTU, and marks the connections that carry it.
+var largeValue = strings.Repeat("p", simnet.LargeBytes)
+
+// partialFault is what a seed draws for checkPartialFault.
+type partialFault struct {
+	kind   string
+	node   int
+	routes []string // of the Go clients
+	value  string   // that the probes write
+}
+
+func (f partialFault) String() string { return fmt.Sprintf("n%d %s", f.node, f.kind) }
+
 // checkPartialFault gives one node a fault that lasts until the check is over. The other nodes are
 // a healthy quorum, so they must serve. The faulty node must serve or be unready. Go clients, which
 // begin at that node, must be served and keep their locks. A watch there must continue or end.
 func (c *Clients) checkPartialFault(r *rand.Rand) {
 	leader := c.awaitLeader(partialCheck)
-	fault, follower := draw(r, cutOff, wrongMTU, lostAppends, lostForwards), c.followerOf(r, leader)
-	faulty := draw(r, leader, follower)
-	routes := []string{draw(r, allAddresses, oneAddress)}
-	// A client can't follow a redirect through a balancer.
-	if c.Config.Server.Writes != "redirect" && c.Config.Server.FollowerReads {
-		routes = append(routes, draw(r, readyBalancer, plainBalancer))
-	}
-	large := strings.Repeat("p", simnet.LargeBytes)
-	value := draw(r, "p", large)
+	f := c.drawPartialFault(r, leader)
 
 	var probes []func()
-	for i, route := range routes {
-		g, name := c.openGoThrough(route, faulty), fmt.Sprint(partialPrefix, "client-", i)
+	for i, route := range f.routes {
+		g, name := c.openGoThrough(route, f.node), fmt.Sprint(partialPrefix, "client-", i)
 		defer g.Close()
 		var lock recipes.Held
 		if !c.eventually(partialCheck, "a client with "+route+" gets no lock", func(ctx context.Context) (err error) {
@@ -72,85 +77,23 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 		}) {
 			return
 		}
-		probes = append(probes, func() {
-			who := fmt.Sprintf("n%d %s, and a Go client with %s", faulty, fault, route)
-			if c.probe(who, func(ctx context.Context) error {
-				if _, err := g.Put(ctx, []byte(name), []byte(value)); err != nil {
-					return err
-				}
-				_, err := g.Get(ctx, []byte(name))
-				return err
-			}) && lock.Err() != nil {
-				c.failf(partialCheck, "%s has lost its lock: %v", who, lock.Err())
-			}
-		})
+		probes = append(probes, func() { c.probeHolder(f, route, g, name, lock) })
 	}
 	kv := c.open(wayHTTP, Admin)
 	defer kv.Close()
-	serve := func(ctx context.Context, node int, value string) error {
-		key := fmt.Sprint(partialPrefix, "node-", node)
-		if _, err := kv.Do(ctx, put(key, value), node); err != nil {
-			return err
-		}
-		_, err := kv.Do(ctx, get(key), node)
-		return err
-	}
 	for node := 1; node <= len(c.Nodes); node++ {
-		probes = append(probes, func() {
-			who, next := fmt.Sprintf("n%d %s, and the healthy n%d", faulty, fault, node), large
-			if node == faulty {
-				who = fmt.Sprintf("n%d %s, reports that it is ready, and", faulty, fault)
-			}
-			c.probe(who, func(ctx context.Context) error {
-				if node == faulty && !c.Status(node).Ready {
-					return nil
-				}
-				defer func() { next = value }()
-				return serve(ctx, node, next)
-			})
-		})
+		probes = append(probes, func() { c.probeNode(f, kv, node) })
 	}
-
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	probes = append(probes, c.watchAtFaultyNode(ctx, r, faulty, fault))
+	probes = append(probes, c.watchAtFaultyNode(ctx, r, f.node, f.kind))
 
-	// The fault begins at any moment between two keep-alives. A large write at each node before it
-	// marks the connections that carry appends and forwarded writes. etcd's API never redirects.
+	// The fault begins at any moment between two keep-alives.
 	time.Sleep(time.Duration(r.Int64N(int64(lockTTL / 3))))
-	marked, etcd := time.Now(), c.open(wayEtcd, Admin)
+	marked, etcd := time.Now(), c.open(wayEtcd, Admin) // etcd's API never redirects
 	defer etcd.Close()
-	c.eventually(partialCheck, "a large write fails", func(ctx context.Context) error {
-		for node := 1; node <= len(c.Nodes); node++ {
-			if _, err := etcd.Do(ctx, put(partialPrefix+"mark", large), node); err != nil {
-				return err
-			}
-		}
-		time.Sleep(2 * time.Duration(c.Config.Raft.Tick)) // until Status shows the write
-		leader = c.awaitLeader(partialCheck)
-		for _, l := range c.linksFrom(leader) {
-			if !c.Network.HasSentLarge(l, marked) {
-				return fmt.Errorf("node %d got it from another leader, or in a snapshot", l.To)
-			}
-		}
-		return nil
-	})
-	c.Logf("partial fault: n%d %s; n%d leads; Go clients have %q; values have %d bytes",
-		faulty, fault, leader, routes, len(value))
-	weather := network.Weather{}
-	for _, l := range c.linksFrom(faulty) {
-		switch {
-		case fault == cutOff:
-			weather.Both(l.From, l.To, network.Condition{Cut: true})
-		case fault == wrongMTU:
-			weather.Both(l.From, l.To, network.Condition{PacketBytesMax: 1200})
-		case (fault == lostAppends && faulty != leader) || (fault == lostForwards && faulty == leader):
-			c.Network.Block(l.Back(), marked)
-		default:
-			c.Network.Block(l, marked)
-		}
-	}
-	_ = c.Network.Set(weather) // it never fails
+	leader = c.markConnections(etcd, leader, marked)
+	c.injectPartialFault(f, leader, marked)
 	var probing sync.WaitGroup
 	for _, probe := range probes {
 		probing.Go(probe)
@@ -159,6 +102,96 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 	c.Logf("partial fault: the check is over")
 	_ = c.Network.Set(nil)
 	c.Network.Unblock()
+}
+
+func (c *Clients) drawPartialFault(r *rand.Rand, leader int) partialFault {
+	f := partialFault{kind: draw(r, cutOff, wrongMTU, lostAppends, lostForwards)}
+	f.node = draw(r, leader, c.followerOf(r, leader))
+	f.routes = []string{draw(r, allAddresses, oneAddress)}
+	// A client can't follow a redirect through a balancer.
+	if c.Config.Server.Writes != "redirect" && c.Config.Server.FollowerReads {
+		f.routes = append(f.routes, draw(r, readyBalancer, plainBalancer))
+	}
+	f.value = draw(r, "p", largeValue)
+	return f
+}
+
+// markConnections makes a large write at each node, which marks the connections that carry appends
+// and forwarded writes. It returns the leader, which may have changed.
+func (c *Clients) markConnections(kv kvClient, leader int, since time.Time) int {
+	c.eventually(partialCheck, "a large write fails", func(ctx context.Context) error {
+		for node := 1; node <= len(c.Nodes); node++ {
+			if _, err := kv.Do(ctx, put(partialPrefix+"mark", largeValue), node); err != nil {
+				return err
+			}
+		}
+		time.Sleep(2 * time.Duration(c.Config.Raft.Tick)) // until Status shows the write
+		leader = c.awaitLeader(partialCheck)
+		for _, l := range c.linksFrom(leader) {
+			if !c.Network.HasSentLarge(l, since) {
+				return fmt.Errorf("node %d got it from another leader, or in a snapshot", l.To)
+			}
+		}
+		return nil
+	})
+	return leader
+}
+
+// injectPartialFault starts the fault. marked is when markConnections began.
+func (c *Clients) injectPartialFault(f partialFault, leader int, marked time.Time) {
+	c.Logf("partial fault: %v; n%d leads; Go clients have %q; values have %d bytes",
+		f, leader, f.routes, len(f.value))
+	weather := network.Weather{}
+	for _, l := range c.linksFrom(f.node) {
+		switch {
+		case f.kind == cutOff:
+			weather.Both(l.From, l.To, network.Condition{Cut: true})
+		case f.kind == wrongMTU:
+			weather.Both(l.From, l.To, network.Condition{PacketBytesMax: 1200})
+		case (f.kind == lostAppends && f.node != leader) || (f.kind == lostForwards && f.node == leader):
+			c.Network.Block(l.Back(), marked)
+		default:
+			c.Network.Block(l, marked)
+		}
+	}
+	_ = c.Network.Set(weather) // it never fails
+}
+
+// probeHolder verifies that a Go client can write and read a key, and keeps its lock.
+func (c *Clients) probeHolder(f partialFault, route string, g *client.Client, key string, lock recipes.Held) {
+	who := fmt.Sprintf("%v, and a Go client with %s", f, route)
+	served := c.probe(who, func(ctx context.Context) error {
+		if _, err := g.Put(ctx, []byte(key), []byte(f.value)); err != nil {
+			return err
+		}
+		_, err := g.Get(ctx, []byte(key))
+		return err
+	})
+	if served && lock.Err() != nil {
+		c.failf(partialCheck, "%s has lost its lock: %v", who, lock.Err())
+	}
+}
+
+// probeNode verifies that a node serves writes and reads. The faulty node may be unready instead.
+// The first write is large.
+func (c *Clients) probeNode(f partialFault, kv kvClient, node int) {
+	who := fmt.Sprintf("%v, and the healthy n%d", f, node)
+	if node == f.node {
+		who = fmt.Sprintf("%v, reports that it is ready, and", f)
+	}
+	key, value := fmt.Sprint(partialPrefix, "node-", node), largeValue
+	c.probe(who, func(ctx context.Context) error {
+		if node == f.node && !c.Status(node).Ready {
+			return nil
+		}
+		_, err := kv.Do(ctx, put(key, value), node)
+		value = f.value
+		if err != nil {
+			return err
+		}
+		_, err = kv.Do(ctx, get(key), node)
+		return err
+	})
 }
 
 // watchAtFaultyNode opens a watch over HTTP, and one that stays at its node in any outage. It
