@@ -74,7 +74,7 @@ func isLeaseNotFound(err error) bool {
 func (l *Load) runLease(r *round, c, once *client.Client) {
 	ctx := l.working
 	ttl, keepAlives, revoke := r.duration(ttlMin, ttlMax), pick(r, 0, 1, 3, 10), r.Below(5) == 0
-	s := lease{sent: l.now()}
+	s := &lease{sent: l.now()}
 	switch r.worker { // ensures that even the shortest run reaches the goals
 	case 0:
 		ttl, keepAlives, revoke = ttlMin, 0, false
@@ -83,20 +83,12 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 	case 2:
 		ttl, keepAlives, revoke = ttlMin, 1, true
 	}
-	failed := func(err error) bool {
-		if isLeaseNotFound(err) {
-			s.goneAt = l.now()
-		} else {
-			l.noteError("leases", err)
-		}
-		return err != nil
-	}
 	granted, err := c.Grant(ctx, ttl)
-	if failed(err) {
+	if l.leaseCallFailed(s, err) {
 		return
 	}
 	s.id, s.ttl, s.acked = granted.ID(), granted.TTL(), l.now()
-	defer l.withLock(func() { l.leases = append(l.leases, s) })
+	defer l.withLock(func() { l.leases = append(l.leases, *s) })
 	if s.automatic {
 		granted.KeepAlive()
 	}
@@ -104,7 +96,7 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 	prefix, with := fmt.Sprintf("%slease/%d-%d/", ownPrefix, r.worker, r.number), client.WithLease(s.id)
 	put, err := c.Txn().Then(client.OpPut([]byte(prefix+"a"), nil, with),
 		client.OpPut([]byte(prefix+"b"), nil, with)).Commit(ctx)
-	if failed(err) {
+	if l.leaseCallFailed(s, err) {
 		if s.automatic {
 			_ = granted.Revoke(ctx) // stops the keep-alives, even if it fails
 		}
@@ -120,7 +112,7 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 	for ; keepAlives > 0 && s.goneAt == 0 && wait.For(ctx, r.duration(0, pick(r, ttl/3, ttl/3, ttl))); keepAlives-- {
 		sent := l.now()
 		switch _, err := once.Renew(ctx, s.id); {
-		case !failed(err):
+		case !l.leaseCallFailed(s, err):
 			s.sent, s.acked, s.keepAlives = sent, l.now(), s.keepAlives+1
 			l.reach(leaseRenewed)
 		case !errors.Is(err, client.ErrRefused):
@@ -128,31 +120,42 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 		}
 	}
 	if revoke && s.goneAt == 0 {
-		sent := l.now()
-		if s.automatic {
-			err = granted.Revoke(ctx)
-		} else {
-			err = c.Revoke(ctx, s.id)
-		}
-		if !failed(err) {
-			s.revoked = l.now()
-			l.reach(leaseRevoked)
-		}
-		if !isLeaseNotFound(err) {
-			s.revoking = sent
-		}
+		l.revokeLease(c, granted, s)
 	} else if s.goneAt == 0 {
 		// Polling for the lease's keys starts only when the TTL has passed. An earlier expiry is
 		// still detected, because the watch on all keys sees the deletes.
 		wait.For(ctx, s.sent+s.ttl-l.now())
 	}
-	isGone := pollUntil(ctx, func() bool {
+	l.awaitLeaseGone(c, granted, s)
+}
+
+// revokeLease revokes the lease, and records the call unless the lease was already gone.
+func (l *Load) revokeLease(c *client.Client, granted *client.Lease, s *lease) {
+	var err error
+	sent := l.now()
+	if s.automatic {
+		err = granted.Revoke(l.working)
+	} else {
+		err = c.Revoke(l.working, s.id)
+	}
+	if !l.leaseCallFailed(s, err) {
+		s.revoked = l.now()
+		l.reach(leaseRevoked)
+	}
+	if !isLeaseNotFound(err) {
+		s.revoking = sent
+	}
+}
+
+// awaitLeaseGone polls until the keys are gone. After an expiry, the holder must have been warned.
+func (l *Load) awaitLeaseGone(c *client.Client, granted *client.Lease, s *lease) {
+	isGone := pollUntil(l.working, func() bool {
 		sent := l.now()
-		page, err := c.Range(ctx, []byte(prefix))
+		page, err := c.Range(l.working, []byte(s.prefix))
 		switch {
 		case l.o.Compactions && errors.Is(err, client.ErrCompacted): // they can overtake any read
 			return false
-		case failed(err):
+		case l.leaseCallFailed(s, err):
 			return false
 		case len(page.Items) > 0:
 			s.lastSeen = sent
@@ -171,6 +174,16 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 		l.withLock(func() { l.report.Leases.Unwarned++ })
 	}
 	s.sample(l.now, granted.Err)
+}
+
+// leaseCallFailed reports whether err is not nil, and records if it shows that the lease is gone.
+func (l *Load) leaseCallFailed(s *lease, err error) bool {
+	if isLeaseNotFound(err) {
+		s.goneAt = l.now()
+	} else {
+		l.noteError("leases", err)
+	}
+	return err != nil
 }
 
 // check counts the leases in r, and records a violation for each lease whose keys did not expire
