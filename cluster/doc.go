@@ -76,7 +76,8 @@
 //
 // # Files
 //
-//	node, event, effects, config, status*  the Node and its interface
+//	node, config, status*                  the Node and its interface
+//	event*, effects                        the input and the output of a Step
 //	proposal, batching, append, apply      the path of a write
 //	read, follower_read, leader_lease      linearizable reads
 //	readiness                              whether the node can serve

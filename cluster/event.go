@@ -7,18 +7,15 @@ import (
 )
 
 // EventKind identifies an event. The numbers are part of the stable encoding and never change. Each
-// kind's comment starts with the fields of Event that it uses.
+// kind's comment starts with its constructor, or else with the fields of Event that it uses.
 type EventKind uint8
 
 const (
-	// EventTick (Now, Wall, Index) reports the current time, which drives all timers. If the
-	// driver's timer has fired, which is due every Config.TickNanos, Index holds the nanoseconds
-	// since it last did. Otherwise it is 0.
+	// EventTick (TickEvent) reports the current time, which drives all timers.
 	EventTick EventKind = iota + 1
 	// EventReceive (Message, and Staged for a MsgSnap) delivers a peer's message.
 	EventReceive
-	// EventPersisted (ID, Index) says that the append with that id, and all earlier ones, are
-	// durable. Index holds the nanoseconds that the write and its sync took.
+	// EventPersisted (PersistedEvent) says that an append, and all earlier ones, are durable.
 	EventPersisted
 	// EventPropose (ID, Command, Deadline) is a client's write.
 	EventPropose
@@ -34,18 +31,15 @@ const (
 	EventSnapshotSaved
 	// EventSnapshotSent (Peer, Failed) says that sending a snapshot to the peer has ended.
 	EventSnapshotSent
-	// EventUnreachable (Peer) says that a message to the peer was dropped. If the event's field
-	// Failed is set, the peer's process has exited; with Peer 0, no other node can be the leader.
+	// EventUnreachable (UnreachableEvent) says that a message to the peer was dropped.
 	EventUnreachable
-	// EventDiskReserve says that free disk space fell below the reserve, if the event's field
-	// Failed is set, and otherwise that it is above the reserve again.
+	// EventDiskReserve (DiskReserveEvent) says that free disk space has crossed the reserve.
 	EventDiskReserve
 	// EventCancel (ID) says that no caller waits for the request any more, because its deadline has
 	// passed.
 	EventCancel
-	// EventSnapshotWanted (Index) asks for a snapshot at that index or a later one. The driver
-	// repeats it until there is one. If the event's field Failed is set, the last attempt ran out
-	// of disk space and there is enough now, so the node retries without a backoff.
+	// EventSnapshotWanted (SnapshotWantedEvent) asks for a snapshot at Index or a later index. The
+	// driver repeats it until there is one.
 	EventSnapshotWanted
 	// EventSnapshotUnreadable (Index) says that the snapshot file of that index is damaged or
 	// missing, or that the disk fails to read it.
@@ -53,10 +47,7 @@ const (
 	// EventSnapshotInstalled (Staged) delivers the state machine that the driver has built from a
 	// received snapshot, as Effects.Install asked.
 	EventSnapshotInstalled
-	// EventMemberVersion (Peer, Index, Failed) reports the newest version of the command format
-	// (kv.BatchVersion) that the peer supports. The field Index holds that version, not a log
-	// index.
-	// Failed is true if the peer predates the replacement of members, whatever its version.
+	// EventMemberVersion (MemberVersionEvent) reports which log entries the peer can apply.
 	EventMemberVersion
 	// EventGet (ID) is a linearizable read that will call only kv.Machine.Get, and therefore need
 	// not wait until a large range delete is completely applied.
@@ -68,8 +59,7 @@ const (
 	// EventBackupWritten says that the driver has stopped reading Effects.Backup, whether or not
 	// the backup is complete.
 	EventBackupWritten
-	// EventMemberMemory (Peer, Index) reports the peer's memory budget, its Config.MemoryBytes. The
-	// field Index holds those bytes, not a log index.
+	// EventMemberMemory (MemberMemoryEvent) reports the peer's memory budget.
 	EventMemberMemory
 	// EventApplicant (Applicant) says that this node has dialled a member's address, and that an
 	// applicant has answered there. The driver repeats it for as long as that is so.
@@ -79,25 +69,21 @@ const (
 	EventMemberReport
 	// EventCrowded says that clients' calls have lately waited because the driver's CPUs are busy.
 	EventCrowded
-	// EventHeap (Index, ID) reports the driver's memory after a garbage collection. Index holds the
-	// bytes that it could not free, and ID the part of them that is unused space between objects.
+	// EventHeap (HeapEvent) reports the driver's memory after a garbage collection.
 	EventHeap
 	// EventLinkProgress (Peer) says that more bytes of a long append or of a snapshot have reached
 	// the peer. It is optional, and keeps a leader on a slow link from resigning.
 	EventLinkProgress
-	// EventForwardLink (Peer, Failed) says that the link on which the driver forwards writes to the
-	// peer is down, if the event's field Failed is set, and otherwise that it is up. It is
-	// optional: a link counts as up until it is reported.
+	// EventForwardLink (ForwardLinkEvent) says whether the link on which the driver forwards writes
+	// to the peer is down. It is optional: a link counts as up until it is reported.
 	EventForwardLink
-	// EventAppendLink (Peer, Failed) is like EventForwardLink for the link that carries appends and
-	// their responses.
+	// EventAppendLink (AppendLinkEvent) is like EventForwardLink for the link that carries appends
+	// and their responses.
 	EventAppendLink
-	// EventLogRead (Read, Failed) returns Effects.LogRead with its entries. If the event's field
-	// Failed is set, they are compacted or damaged.
+	// EventLogRead (LogReadEvent) returns Effects.LogRead with its entries.
 	EventLogRead
-	// EventDiskTight says that free disk space nears the reserve, if the event's field Failed is
-	// set, and otherwise that it no longer does. Meanwhile no segment is kept for a follower. Only
-	// a driver that sets Config.ReadsLog needs to report it.
+	// EventDiskTight (DiskTightEvent) says whether free disk space nears the reserve. Meanwhile no
+	// segment is kept for a follower. Only a driver that sets Config.ReadsLog needs to report it.
 	EventDiskTight
 )
 

@@ -167,14 +167,14 @@ func (n *Node) Step(events ...Event) Effects {
 func (n *Node) handle(e *Event) {
 	switch e.Kind {
 	case EventTick:
-		if e.Index != 0 {
-			n.noteTimer(int64(e.Index))
+		if e.TimerNanos() != 0 {
+			n.noteTimer(e.TimerNanos())
 		}
 		n.onTick(e.Now, e.Wall)
 	case EventReceive:
 		n.onReceive(e.Message, e.Staged)
 	case EventPersisted:
-		n.noteSync(int64(e.Index))
+		n.noteSync(e.SyncNanos())
 		n.onPersisted(e.ID)
 	case EventPropose:
 		n.noteRequest()
@@ -193,15 +193,15 @@ func (n *Node) handle(e *Event) {
 		n.stall.onSnapshotSent(e.Peer, e.Failed)
 	case EventUnreachable:
 		n.raw.ReportUnreachable(e.Peer)
-		if e.Failed {
+		if e.PeerExited() {
 			n.onPeerExited(e.Peer)
 		}
 	case EventDiskReserve:
-		n.diskLow = e.Failed
+		n.diskLow = e.DiskLow()
 	case EventCancel:
 		n.onCancel(e.ID)
 	case EventSnapshotWanted:
-		n.onSnapshotWanted(e.Index, e.Failed)
+		n.onSnapshotWanted(e.Index, e.RetryNow())
 	case EventBackup:
 		n.backups.wanted, n.backups.id = true, e.ID
 	case EventBackupWritten:
@@ -211,9 +211,10 @@ func (n *Node) handle(e *Event) {
 	case EventSnapshotInstalled:
 		n.onSnapshotInstalled(e.Staged)
 	case EventMemberVersion:
-		n.onMemberVersion(e.Peer, memberVersion{newest: e.Index, predatesReplacement: e.Failed})
+		newest, predatesReplacement := e.MemberVersion()
+		n.onMemberVersion(e.Peer, memberVersion{newest, predatesReplacement})
 	case EventMemberMemory:
-		n.memberMemory[e.Peer] = e.Index
+		n.memberMemory[e.Peer] = e.MemoryBytes()
 	case EventApplicant:
 		n.onApplicant(e.Applicant)
 	case EventMemberReport:
@@ -221,17 +222,17 @@ func (n *Node) handle(e *Event) {
 	case EventCrowded:
 		n.health.shedding.crowded = true
 	case EventHeap:
-		n.onHeap(e.Index, e.ID)
+		n.onHeap(e.HeapBytes())
 	case EventLinkProgress:
 		n.stall.onLinkProgress(e.Peer, n.clock.ticks)
 	case EventForwardLink:
-		n.forwardLinks.down[e.Peer] = e.Failed
+		n.forwardLinks.down[e.Peer] = e.LinkDown()
 	case EventAppendLink:
-		n.stall.appendLinkDown[e.Peer] = e.Failed
+		n.stall.appendLinkDown[e.Peer] = e.LinkDown()
 	case EventLogRead:
-		n.onLogRead(e.Read, e.Failed)
+		n.onLogRead(e.Read, e.LogUnreadable())
 	case EventDiskTight:
-		n.diskTight = e.Failed
+		n.diskTight = e.DiskTight()
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}

@@ -226,7 +226,7 @@ func (c *protocolChecker) mustWithholdVote(b *nodeState, m *raftpb.Message) bool
 
 // isPeerExit reports whether the event says that a peer's process has exited, which a refused
 // connection proves. That peer's followers need not wait for the election timeout.
-func isPeerExit(e cluster.Event) bool { return e.Kind == cluster.EventUnreachable && e.Failed }
+func isPeerExit(e cluster.Event) bool { return e.Kind == cluster.EventUnreachable && e.PeerExited() }
 
 // recordContact records when the node last heard from its leader and from each peer.
 func (c *protocolChecker) recordContact(p *process, b *nodeState, events []cluster.Event) {

@@ -52,7 +52,7 @@ func (c *readRounds) recordForwardLinks(events []cluster.Event) {
 		if c.forwardDown == nil {
 			c.forwardDown = map[uint64]bool{}
 		}
-		c.forwardDown[events[i].Peer] = events[i].Failed
+		c.forwardDown[events[i].Peer] = events[i].LinkDown()
 	}
 }
 

@@ -71,7 +71,7 @@ func (p *process) reportAppendLinks() {
 	for i, q := range p.w.processes {
 		if l := &p.links[i]; q != p && l.appendDown != down {
 			l.appendDown = down
-			p.inbox.Event(cluster.Event{Kind: cluster.EventAppendLink, Peer: q.id, Failed: down})
+			p.inbox.Event(cluster.AppendLinkEvent(q.id, down))
 		}
 	}
 }
@@ -85,7 +85,7 @@ func (p *process) reportForwardLink() {
 	q := p.w.process(p.role.Leader)
 	l, down := &p.links[q.number-1], !p.canForwardTo(q)
 	if down != (l.forwardDown == p.role.Leader) {
-		p.inbox.Event(cluster.Event{Kind: cluster.EventForwardLink, Peer: p.role.Leader, Failed: down})
+		p.inbox.Event(cluster.ForwardLinkEvent(p.role.Leader, down))
 	}
 	l.forwardDown = 0
 	if down {

@@ -102,7 +102,7 @@ func (p *process) seal() bool {
 // reportPersisted notifies the node that an append is durable.
 func (p *process) reportPersisted(id uint64) {
 	p.persistReportAt = max(p.persistReportAt, p.w.now+p.drawLateness()) // reports stay in order
-	report := cluster.Event{Kind: cluster.EventPersisted, ID: id, Index: uint64(max(0, p.w.now-p.disk.writeBegan))}
+	report := cluster.PersistedEvent(id, max(0, p.w.now-p.disk.writeBegan))
 	p.w.at(p.persistReportAt, onPersisted, p.number, p.incarnation, report)
 }
 

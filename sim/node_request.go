@@ -210,8 +210,8 @@ func (p *process) recordRequests(events []cluster.Event) {
 		case cluster.EventRead, cluster.EventGet, cluster.EventPropose, cluster.EventChangeMember,
 			cluster.EventTransfer:
 		case cluster.EventDiskReserve:
-			p.w.checks.diskWasLow = p.w.checks.diskWasLow || e.Failed
-			p.refusesPuts = e.Failed
+			p.w.checks.diskWasLow = p.w.checks.diskWasLow || e.DiskLow()
+			p.refusesPuts = e.DiskLow()
 			continue
 		default:
 			continue

@@ -32,7 +32,7 @@ func (p *process) reportsHeap() bool {
 func (p *process) reportHeap() {
 	if p.reportsHeap() && p.random.Between(0, 3) == 0 {
 		retained := uint64(p.random.Between(0, int64(2*p.memoryBytes())))
-		p.inbox.Event(cluster.Event{Kind: cluster.EventHeap, Index: retained, ID: retained / 4})
+		p.inbox.Event(cluster.HeapEvent(retained, retained/4))
 	}
 }
 

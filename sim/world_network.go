@@ -244,13 +244,13 @@ func onConnectionRefused(w *World, ev *event) {
 		if p.role.State == cluster.Follower && p.role.Leader == ev.arg.(uint64) {
 			w.probe(probeLeaderExitNoticed)
 		}
-		p.enqueue(cluster.Event{Kind: cluster.EventUnreachable, Peer: ev.arg.(uint64), Failed: true})
+		p.enqueue(cluster.UnreachableEvent(ev.arg.(uint64), true))
 	}
 }
 
 func onUnreachable(w *World, ev *event) {
 	if p := w.processOf(ev); p.isRunning(ev.b) {
-		p.enqueue(cluster.Event{Kind: cluster.EventUnreachable, Peer: ev.arg.(uint64)})
+		p.enqueue(cluster.UnreachableEvent(ev.arg.(uint64), false))
 	}
 }
 

@@ -31,10 +31,11 @@ func (h *heapSampler) sample() (_ cluster.Event, ok bool) {
 	if cycles == h.cycles {
 		return cluster.Event{}, false
 	}
-	e := cluster.Event{Kind: cluster.EventHeap, Index: h.unused, ID: h.unused}
+	retained := h.unused
 	for _, used := range samples[2:] {
-		e.Index += used.Value.Uint64()
+		retained += used.Value.Uint64()
 	}
+	e := cluster.HeapEvent(retained, h.unused)
 	h.cycles, h.unused = cycles, math.MaxUint64
 	return e, true
 }

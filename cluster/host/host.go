@@ -449,7 +449,7 @@ func (h *Host) startNode(forming context.Context) error {
 	if int64(replay) > election/2 && len(h.Status().Membership.Members) == 1 {
 		// The only member need not wait for a leader. The wait also lets peers that know better
 		// object to its directory, and they have had that time during the replay.
-		h.queue.pushEvent(cluster.Event{Kind: cluster.EventUnreachable, Peer: raft.None, Failed: true})
+		h.queue.pushEvent(cluster.UnreachableEvent(raft.None, true))
 	}
 	h.running.Store(true)
 	h.goroutines.Go(func() { h.writer.run(h.ctx) })

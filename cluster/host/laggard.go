@@ -17,7 +17,7 @@ func (l *loop) ReadLog(read *cluster.LogRead) {
 	h := l.host
 	h.goroutines.Go(func() {
 		event, err := replica.ReadLog(h.store, read)
-		if event.Failed && !errors.Is(err, storage.ErrCompacted) && h.ctx.Err() == nil {
+		if event.LogUnreadable() && !errors.Is(err, storage.ErrCompacted) && h.ctx.Err() == nil {
 			text := "old entries of the log can't be read"
 			if storage.Unreadable(err) { // and not, for example, a lack of file descriptors
 				text += ": check this node's disk"

@@ -137,7 +137,7 @@ func (w *logWriter) groupCommit(appends []cluster.Append) error {
 	took := w.host.Now() - began
 	w.host.metrics.observeAppend(appends, took)
 	w.host.disk.onAppend()
-	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID, Index: uint64(took)}
+	persisted := cluster.PersistedEvent(appends[len(appends)-1].ID, int64(took))
 	// If more appends are waiting, only wake the event loop instead of running its next iteration
 	// on this goroutine, so that the next write starts at once.
 	if len(w.wake) > 0 {

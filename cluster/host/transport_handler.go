@@ -71,12 +71,12 @@ func (p transportHandler) Refused(_ uint64, r *transport.Refusal) {
 func (p transportHandler) Receive(_ uint64, messages []*raftpb.Message) { p.queue.receive(messages) }
 
 func (p transportHandler) Unreachable(peer uint64) {
-	p.queue.pushEvent(cluster.Event{Kind: cluster.EventUnreachable, Peer: peer})
+	p.queue.pushEvent(cluster.UnreachableEvent(peer, false))
 }
 
 // Ended reports to the node that a peer's process has exited.
 func (p transportHandler) Ended(peer uint64) {
-	p.queue.pushEvent(cluster.Event{Kind: cluster.EventUnreachable, Peer: peer, Failed: true})
+	p.queue.pushEvent(cluster.UnreachableEvent(peer, true))
 }
 
 // ObserveProgress reports to the node that a long append or a snapshot is reaching a peer.
@@ -88,13 +88,13 @@ func (p transportHandler) ObserveProgress(peer uint64) {
 // all writes. etcd's port always forwards them.
 func (p transportHandler) ObserveForwardLink(peer uint64, down bool) {
 	if p.config.Server.Writes != server.WritesRedirect || p.listeners.Etcd != nil {
-		p.queue.pushEvent(cluster.Event{Kind: cluster.EventForwardLink, Peer: peer, Failed: down})
+		p.queue.pushEvent(cluster.ForwardLinkEvent(peer, down))
 	}
 }
 
 // ObserveBulkLink reports the state of a link for appends to the node.
 func (p transportHandler) ObserveBulkLink(peer uint64, down bool) {
-	p.queue.pushEvent(cluster.Event{Kind: cluster.EventAppendLink, Peer: peer, Failed: down})
+	p.queue.pushEvent(cluster.AppendLinkEvent(peer, down))
 }
 
 func (p transportHandler) Answered(replies []cluster.Reply) { p.queue.answer(replies) }

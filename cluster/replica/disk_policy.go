@@ -41,10 +41,10 @@ func (p *DiskPolicy) Low() bool { return p.low }
 func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (events []cluster.Event, compact uint64) {
 	if s.Low != p.low {
 		p.low = s.Low
-		events = append(events, cluster.Event{Kind: cluster.EventDiskReserve, Failed: s.Low})
+		events = append(events, cluster.DiskReserveEvent(s.Low))
 	}
 	if s.Tight != p.tight && p.ReadsLog {
-		events = append(events, cluster.Event{Kind: cluster.EventDiskTight, Failed: s.Tight})
+		events = append(events, cluster.DiskTightEvent(s.Tight))
 	}
 	if s.Tight != p.tight {
 		if p.tight = s.Tight; s.Tight {
@@ -53,9 +53,7 @@ func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (event
 	}
 	// A snapshot would free space, because the log still holds deleted and overwritten data.
 	if s.Frees {
-		events = append(events, cluster.Event{
-			Kind: cluster.EventSnapshotWanted, Index: applied, Failed: p.takeRetry(size),
-		})
+		events = append(events, cluster.SnapshotWantedEvent(applied, p.takeRetry(size)))
 	}
 	return events, compact
 }

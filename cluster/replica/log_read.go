@@ -17,5 +17,5 @@ type LogReader interface {
 func ReadLog(s *storage.Store, read *cluster.LogRead) (cluster.Event, error) {
 	entries, err := s.ReadEntries(read.First, read.Last, int64(read.BytesMax))
 	read.Entries = entries
-	return cluster.Event{Kind: cluster.EventLogRead, Read: read, Failed: storage.Unreadable(err)}, err
+	return cluster.LogReadEvent(read, storage.Unreadable(err)), err
 }

@@ -95,12 +95,12 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 	r.stopping, r.backlog = r.stopping || b.stop, b.more
 	b.hungFollower = r.role.State != cluster.Leader && r.node.DiskHangs()
 	if b.Tick {
-		tick := cluster.Event{Kind: cluster.EventTick, Now: now, Wall: wall}
+		timerNanos := int64(0)
 		if r.tickedAt != 0 {
-			tick.Index = uint64(max(0, now-r.tickedAt))
+			timerNanos = max(0, now-r.tickedAt)
 		}
 		r.tickedAt = now
-		r.queueEvent(tick)
+		r.queueEvent(cluster.TickEvent(now, wall, timerNanos))
 		r.indexSlowWrites()
 	}
 	for _, e := range r.snapshots.dueFailures(now) {
@@ -141,7 +141,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 	r.requestBackup(b.canceledBackups)
 	invariant.Assert(!b.more || r.More(), "another turn follows if the Inbox has requests left")
 	if len(r.events) == 0 {
-		r.queueEvent(cluster.Event{Kind: cluster.EventTick, Now: now, Wall: wall})
+		r.queueEvent(cluster.TickEvent(now, wall, 0))
 	}
 }
 
@@ -149,7 +149,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 // EventTick.
 func (r *Replica) queueEvent(e cluster.Event) {
 	if len(r.events)%r.knobs.StepEvents.Or(StepEventsMax) == 0 && e.Kind != cluster.EventTick {
-		r.events = append(r.events, cluster.Event{Kind: cluster.EventTick, Now: r.now, Wall: r.wall})
+		r.events = append(r.events, cluster.TickEvent(r.now, r.wall, 0))
 	}
 	r.events = append(r.events, e)
 }

@@ -156,8 +156,8 @@ func (h *Hello) AcceptsCancellations() bool { return h.Frames.Newest >= cancelFr
 // log entries that it can apply.
 func (h *Hello) Reports() [2]cluster.Event {
 	return [2]cluster.Event{
-		{Kind: cluster.EventMemberMemory, Peer: h.Node, Index: h.MemoryBytes},
-		{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest, Failed: h.PredatesReplacement},
+		cluster.MemberMemoryEvent(h.Node, h.MemoryBytes),
+		cluster.MemberVersionEvent(h.Node, h.Commands.Newest, h.PredatesReplacement),
 	}
 }
 
