@@ -42,7 +42,7 @@ func (n *Node) handOverIfDiskFull() {
 		return
 	}
 	to := n.mostCurrentVoter(func(id uint64, pr tracker.Progress) bool {
-		return n.health.reportOf(id) != nil && n.canTakeOver(id, pr)
+		return n.peers.has(id, peerCanServe) && n.canTakeOver(id, pr)
 	})
 	if to != 0 {
 		*w = fullDiskWait{backoffIntervals: min(2*wait, fullDiskWaitIntervalsMax) - fullDiskWaitIntervalsMin}
@@ -53,14 +53,5 @@ func (n *Node) handOverIfDiskFull() {
 // yieldsForFullDisk reports whether this node's disk is full, while a quorum of other voters has
 // lately reported that it could accept puts.
 func (n *Node) yieldsForFullDisk() bool {
-	if !n.diskLow {
-		return false
-	}
-	voters, fit := n.conf.GetVoters(), 0
-	for _, id := range voters {
-		if r := n.health.reportOf(id); r != nil && r.fit {
-			fit++
-		}
-	}
-	return 2*fit > len(voters)
+	return n.diskLow && n.peers.quorumHas(n.conf.GetVoters(), peerCanServe)
 }

@@ -131,25 +131,21 @@ func (n *Node) hasUnappliedChange() bool {
 // voters when the hung append began. A voter that needs a snapshot cannot acknowledge it, and is
 // presumed healthy, because this node cannot write a snapshot for it.
 func (n *Node) pickHealthyVoter() (to uint64, quorate bool) {
-	last, voters, healthy := n.lastAppended(), 0, 0
+	last := n.lastAppended()
 	first := n.log.offset + 1 // older entries would have to come from the hung disk
-	// Raft visits the peers by ascending id, so the choice is deterministic.
-	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
-		if kind == raft.ProgressTypeLearner {
-			return
-		}
-		voters++
+	quorate = isQuorum(n.conf.GetVoters(), func(id uint64) bool {
+		pr, _ := n.progressOf(id)
 		current, behindLog := pr.Match >= last, pr.State == tracker.StateSnapshot || pr.Next < first
-		if id == n.config.ID || !pr.RecentActive || !current && !behindLog {
-			return
+		if id == n.config.ID || !pr.RecentActive || (!current && !behindLog) {
+			return false
 		}
-		healthy++
-		better := to == 0 || n.isSlow(to) && !n.isSlow(id)
+		better := to == 0 || (n.isSlow(to) && !n.isSlow(id))
 		if better && current && !n.isPeerInstalling(id) && !slices.Contains(n.triedTransferees, id) {
 			to = id
 		}
+		return true
 	})
-	return to, 2*healthy > voters
+	return to, quorate
 }
 
 // stepDown turns a leader into a follower without a leader, in the same term. Raft has no call for

@@ -88,6 +88,7 @@
 //	log_retained, log_read                 older entries on disk, for a follower that catches up
 //	snapshot*, backup, recovered, replay   saving, sending and installing snapshots; startup
 //	maintenance                            the pace of the machine's background work
+//	peer_table, peer_signals               what the node knows of its peers
 //	membership*, peer_admission            changes of members
 //	replacement*, node_number              a successor for a member that has lost its state
 //	health, delay_window, slow_*           slow nodes, and leaders that hand over

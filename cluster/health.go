@@ -14,19 +14,15 @@ import (
 // While the cluster serves requests, round trips are measured at every tick, because packet loss
 // delays only a few of them. An idle cluster sends only the reports, and syncs once a minute.
 
-const (
-	// reportIntervals is the age at which a report is discarded.
-	reportIntervals = 4
-	// diskProbeNanos is the longest time for which a node does not measure its disk.
-	diskProbeNanos = 60e9
-)
+// diskProbeNanos is the longest time for which a node does not measure its disk.
+const diskProbeNanos = 60e9
 
 // health holds what a node measures, and what it concludes.
 type health struct {
 	intervalStart int64 // on the node's clock
 	disk, cpu     delayWindow
-	syncedAt      int64 // when the last sync ended
-	peers         []peerHealth
+	syncedAt      int64         // when the last sync ended
+	links         []linkTimer   // one for each other member
 	own           *healthReport // the last one
 	// idleIntervals counts the intervals since the last request of a client.
 	idleIntervals int
@@ -52,13 +48,11 @@ type health struct {
 	leaderLostAt uint64 // in ticks
 }
 
-// peerHealth is what a node knows of another member.
-type peerHealth struct {
+// linkTimer measures the round trips to another member.
+type linkTimer struct {
 	id         uint64
 	roundTrips delayWindow
-	report     *healthReport // nil if there is no recent one
-	reportAge  int           // in intervals
-	lastSent   healthTime    // of the peer's newest message
+	lastSent   healthTime // of the peer's newest message
 	// echo is the time in the peer's oldest message that was not echoed yet, less the time of its
 	// arrival. Of messages that arrive together, the oldest has had the longest delay.
 	echo healthTime
@@ -73,19 +67,12 @@ type slowVerdict struct {
 // intervalNanos returns the length of a delayWindow's intervals.
 func (c *Config) intervalNanos() int64 { return int64(c.ElectionTicks) * c.TickNanos }
 
-func (h *health) peer(id uint64) *peerHealth {
-	for i := range h.peers {
-		if h.peers[i].id == id {
-			return &h.peers[i]
+// link returns the timer of the link to a member, or nil.
+func (h *health) link(id uint64) *linkTimer {
+	for i := range h.links {
+		if h.links[i].id == id {
+			return &h.links[i]
 		}
-	}
-	return nil
-}
-
-// reportOf returns a peer's recent report, or nil.
-func (h *health) reportOf(id uint64) *healthReport {
-	if p := h.peer(id); p != nil {
-		return p.report
 	}
 	return nil
 }
@@ -132,7 +119,7 @@ func (n *Node) timeCommit() {
 
 // onHealthMessage handles a peer's MsgHealth.
 func (n *Node) onHealthMessage(m *raftpb.Message) {
-	p := n.health.peer(m.GetFrom())
+	p := n.health.link(m.GetFrom())
 	h, err := decodeHealthMessage(m.GetContext())
 	if p == nil || err != nil || h.sent.epoch == p.lastSent.epoch && h.sent.nanos <= p.lastSent.nanos {
 		return // a duplicate would look like a long round trip
@@ -144,7 +131,7 @@ func (n *Node) onHealthMessage(m *raftpb.Message) {
 		p.roundTrips.observe(n.clock.now-h.echo.nanos, n.config.intervalNanos())
 	}
 	if h.report != nil {
-		p.report, p.reportAge = h.report, 0
+		n.peers.onReport(p.id, h.report)
 		n.health.pause.merge(h.report.pause)
 	}
 }
@@ -176,10 +163,12 @@ func (n *Node) checkHealth() {
 	} else {
 		n.advanceShedding(elapsed)
 	}
-	busy := h.own.busy ||
-		slices.ContainsFunc(h.peers, func(p peerHealth) bool { return p.report != nil && p.report.busy })
-	for i := range h.peers {
-		if p := &h.peers[i]; report != nil || busy && p.report != nil {
+	busy := h.own.busy || slices.ContainsFunc(h.links, func(l linkTimer) bool {
+		r := n.peers.peer(l.id).report
+		return r != nil && r.busy
+	})
+	for i := range h.links {
+		if p := &h.links[i]; report != nil || (busy && n.peers.peer(p.id).report != nil) {
 			n.sendHealth(p, report)
 		}
 	}
@@ -197,9 +186,10 @@ func (n *Node) endInterval() {
 	h.idleIntervals = min(h.idleIntervals+1, windowIntervals)
 	h.own = &healthReport{
 		busy: h.idleIntervals < windowIntervals, disk: h.disk.summary(), cpu: h.cpu.summary(),
-		fit: n.canLead() && !n.diskLow && !n.nearMemoryLimit() && n.commit <= n.machine.Applied()+readyLagMax,
+		canServe: n.canLead() && !n.diskLow && !n.nearMemoryLimit() && n.commit <= n.machine.Applied()+readyLagMax,
 	}
-	h.peers = slices.DeleteFunc(h.peers, func(p peerHealth) bool {
+	n.peers.ageReports()
+	h.links = slices.DeleteFunc(h.links, func(p linkTimer) bool {
 		_, member := n.members.Find(p.id)
 		return !member
 	})
@@ -208,13 +198,10 @@ func (n *Node) endInterval() {
 		if id == n.config.ID {
 			continue
 		}
-		if h.peer(id) == nil {
-			h.peers = append(h.peers, peerHealth{id: id})
+		if h.link(id) == nil {
+			h.links = append(h.links, linkTimer{id: id})
 		}
-		p := h.peer(id)
-		if p.reportAge++; p.reportAge > reportIntervals {
-			p.report = nil
-		}
+		p := h.link(id)
 		p.roundTrips.endInterval()
 		h.own.links = append(h.own.links, linkReport{id, p.roundTrips.summary()})
 	}
@@ -228,7 +215,7 @@ func (n *Node) endInterval() {
 // is faster than that of a slow node.
 func (n *Node) needsDiskSample() bool {
 	h, t := &n.health, threshold{frequency: often}
-	if len(h.peers) == 0 || n.diskLow || n.isInstalling() || n.clock.now-h.syncedAt < n.config.intervalNanos()/2 {
+	if len(h.links) == 0 || n.diskLow || n.isInstalling() || n.clock.now-h.syncedAt < n.config.intervalNanos()/2 {
 		return false
 	}
 	if n.clock.now-h.syncedAt >= diskProbeNanos || h.disk.count < windowIntervalsMin && len(h.slow) > 0 {
@@ -245,7 +232,7 @@ func (n *Node) healthView() healthView {
 		m := &n.members.Members[i]
 		v[i] = memberHealth{id: m.ID, voter: !m.Learner, report: n.health.own}
 		if m.ID != n.config.ID {
-			v[i].report = n.health.reportOf(m.ID)
+			v[i].report = n.peers.peer(m.ID).report
 		}
 	}
 	return v
@@ -284,7 +271,7 @@ func (n *Node) updateSlowNodes(v healthView) {
 	n.health.slow = all
 }
 
-func (n *Node) sendHealth(p *peerHealth, report *healthReport) {
+func (n *Node) sendHealth(p *linkTimer, report *healthReport) {
 	h := healthMessage{sent: healthTime{n.config.Epoch, n.clock.now}, report: report}
 	h.assertDecodes()
 	if p.echo.epoch != 0 {

@@ -77,8 +77,11 @@ func (n *Node) assertRole() {
 	invariant.Equal(n.role.Term, n.term, "the role is that of the current term")
 	if n.role.State != Leader {
 		invariant.Equal(len(n.proposals.queue), 0, "only a leader queues commands")
-		invariant.Equal(len(s.laggards)+len(s.installers), 0, "only a leader tracks who catches up from a snapshot")
-		invariant.Equal(len(n.replacements.applicants)+len(n.replacements.heardAt), 0, "only a leader replaces nodes")
+		invariant.Equal(len(s.laggards), 0, "only a leader tracks who catches up from a snapshot")
+		invariant.Equal(len(n.replacements.applicants), 0, "only a leader replaces nodes")
+		for _, p := range n.peers.rows {
+			invariant.Assert(p.follower == nil, "only a leader tracks node %d as its follower", p.id)
+		}
 		invariant.Equal(n.health.timedIndex, 0, "only a leader times a commit")
 		invariant.Equal(n.health.commits.count, 0, "only a leader keeps the times of commits")
 		invariant.Equal(l.until, 0, "only a leader has a leader lease")

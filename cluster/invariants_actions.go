@@ -66,24 +66,24 @@ func (n *Node) assertHealth() {
 	invariant.Equal(h.intervalStart, n.clock.last, "a new interval starts with this tick")
 	invariant.Equal(h.commit, n.commit, "a new interval starts at the commit index")
 	invariant.Assert(s.requests == 0 && !s.crowded, "an interval starts without load (%d, %t)", s.requests, s.crowded)
-	invariant.Equal(len(h.peers), len(h.own.links), "exactly the other members are measured")
+	invariant.Equal(len(h.links), len(h.own.links), "exactly the other members are measured")
 	for _, w := range h.ownWindows() {
 		invariant.Assert(!w.sampled && w.current == 0, "a delay (%d) counts for its own interval", w.current)
 		expired := s.excuseAge > excuseIntervalsMax || s.calmIntervals > recentIntervals
 		invariant.Assert(w.excuse == nil || !expired,
 			"load excuses a delay only briefly (%d intervals, %d of them calm)", s.excuseAge, s.calmIntervals)
 	}
-	for i := range h.peers {
-		p := &h.peers[i]
-		invariant.Assert(p.reportAge > 0, "the report of node %d ages with each interval", p.id)
+	for i := range h.links {
+		p := n.peers.peer(h.links[i].id)
+		invariant.Assert(p.report == nil || p.reportAge > 0, "the report of node %d ages with each interval", p.id)
 		invariant.Assert(p.report == nil || p.reportAge <= reportIntervals, "a report expires (age %d)", p.reportAge)
-		invariant.Equal(p.echo.epoch, 0, "each peer gets its echo with the report")
+		invariant.Equal(h.links[i].echo.epoch, 0, "each peer gets its echo with the report")
 	}
 	invariant.Equal(s.intervals > 0, s.stage != notShedding, "intervals are counted while load is shed")
 	invariant.Assert(s.intervals <= sheddingIntervalsMax, "load is shed briefly, not for %d intervals", s.intervals)
 	invariant.Assert(s.intervals == 0 || n.role.State == Leader, "only a leader sheds load, not a %v", n.role.State)
 	unfit := n.diskLow || n.isDiskHung() || n.isInstalling() || n.nearMemoryLimit()
-	invariant.Assert(!h.own.fit || !unfit, "a fit node has memory, disk space (%t), a working disk (%t) and data (%t)",
+	invariant.Assert(!h.own.canServe || !unfit, "a fit node has memory, disk space (%t), a working disk (%t) and data (%t)",
 		!n.diskLow, !n.isDiskHung(), !n.isInstalling())
 	invariant.Equal(h.fullDisk.roomIntervals == 0, n.diskLow, "the intervals with room on the disk are counted")
 	if !n.diskLow || n.role.State != Leader {
@@ -194,11 +194,11 @@ func (n *Node) assertMayTransfer(t leaderTransfer) {
 		invariant.Assert(pr.Match >= last, "the transferee %d has the entire log (%d of %d)", t.to, pr.Match, last)
 		invariant.Equal(slices.Index(tried, t.to), max(0, len(tried)-1), "each transferee is tried once")
 	default:
-		r := h.reportOf(t.to)
+		r := n.peers.peer(t.to).report
 		invariant.Equal(pr.State, tracker.StateReplicate, "the transferee follows the log")
 		invariant.Assert(pr.Match >= h.commit, "the transferee %d keeps up (entry %d of %d)", t.to, pr.Match, h.commit)
 		invariant.Assert(!n.isSlow(t.to), "the transferee %d is not slow", t.to)
-		invariant.Assert(r == nil || r.fit, "the transferee %d has not reported that it is unfit", t.to)
+		invariant.Assert(r == nil || r.canServe, "the transferee %d has not reported that it is unfit", t.to)
 		full := h.lastHandOver.DiskFull && n.diskLow && h.fullDisk.backoffIntervals > 0
 		slow := !h.lastHandOver.DiskFull && h.attemptTerm == n.term && h.attempts <= handOverAttemptsMax
 		invariant.Assert(full || slow, "a hand-over (attempt %d) delays the next one", h.attempts)

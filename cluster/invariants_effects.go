@@ -23,7 +23,7 @@ func (n *Node) assertRefusal(c *kv.Command, growth int64, reason Reason) {
 		holds = min(growth, n.config.DataBytesMax) > 0 && growth > n.config.DataBytesMax-n.machine.DataBytes()-p.growth
 	case ReasonOverloaded:
 		queueFull := len(p.queue)+p.open >= n.config.PendingMax || p.queuedBytes >= n.config.PendingBytesMax
-		memoryLow := n.nearMemoryLimit() || n.memoryReports.fullUntil > n.clock.ticks
+		memoryLow := n.nearMemoryLimit() || n.peers.isMemoryLow()
 		holds = queueFull || c.Session != 0 && c.Sequence-c.Acknowledged > 1 || growth > 0 && memoryLow
 	}
 	invariant.Assert(holds, "the reason %q is true (leader %d, %d writes, %d bytes queued, growth %d)",

@@ -44,7 +44,7 @@ func (n *Node) nextLeaderCommand() *kv.Command {
 // budget.
 func (n *Node) smallestMemory() (smallest uint64) {
 	for i := range n.members.Members {
-		bytes := n.memberMemory[n.members.Members[i].ID]
+		bytes := n.peers.peer(n.members.Members[i].ID).memoryBytes
 		if bytes == 0 {
 			bytes = n.machine.Limits().MemoryBytes
 		}

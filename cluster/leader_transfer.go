@@ -109,13 +109,13 @@ func (n *Node) pickTransferee(wanted uint64) (to uint64, eligible bool) {
 			return
 		}
 		eligible = true
-		avoidSlow = avoidSlow || n.health.reportOf(id) != nil && n.canTakeOver(id, pr)
+		avoidSlow = avoidSlow || n.peers.peer(id).report != nil && n.canTakeOver(id, pr)
 	})
 	if wanted != 0 && eligible {
 		return wanted, true
 	}
 	return n.mostCurrentVoter(func(id uint64, pr tracker.Progress) bool {
-		if r := n.health.reportOf(id); avoidSlow && r != nil && !r.fit {
+		if r := n.peers.peer(id).report; avoidSlow && r != nil && !r.canServe {
 			return false
 		}
 		return eligible && pr.RecentActive && !(avoidSlow && n.isSlow(id))

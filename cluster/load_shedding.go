@@ -50,8 +50,8 @@ type loadExcuse struct{ withLoad, withoutLoad int64 }
 // ownWindows returns the windows of all delays that this node measures.
 func (h *health) ownWindows() []*delayWindow {
 	all := []*delayWindow{&h.disk, &h.cpu, &h.commits}
-	for i := range h.peers {
-		all = append(all, &h.peers[i].roundTrips)
+	for i := range h.links {
+		all = append(all, &h.links[i].roundTrips)
 	}
 	return all
 }

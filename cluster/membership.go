@@ -7,7 +7,6 @@ import (
 	"sort"
 
 	"github.com/lockstepdb/lockstep/kv"
-	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 	"google.golang.org/protobuf/proto"
@@ -361,18 +360,12 @@ func (n *Node) canPromoteLearner(learner uint64) bool {
 // committed, not even another membership change. Raft resets its record of active peers every
 // election timeout, so until the next heartbeat the result may be a false negative.
 func (n *Node) hasQuorumWithout(removed uint64) bool {
-	voters, active := 0, 0
-	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
-		if kind == raft.ProgressTypeLearner || id == removed {
-			return
-		}
-		voters++
+	remaining := slices.DeleteFunc(slices.Clone(n.conf.GetVoters()), func(id uint64) bool { return id == removed })
+	return n.isLearner(removed) || isQuorum(remaining, func(id uint64) bool {
 		// A peer whose link has broken is still recently active, but raft probes it.
-		if pr.RecentActive && pr.State != tracker.StateProbe || id == n.config.ID {
-			active++
-		}
+		pr, _ := n.progressOf(id)
+		return id == n.config.ID || (pr.RecentActive && pr.State != tracker.StateProbe)
 	})
-	return 2*active > voters || n.isLearner(removed)
 }
 
 // isRemovalFromEven reports whether a change removes one of an even number of voters. No entry may

@@ -1,7 +1,5 @@
 package cluster
 
-import "go.etcd.io/raft/v3/raftpb"
-
 // The limits on data and history bound a node's memory in the steady state. It may temporarily need
 // much more, if writes arrive faster than they are applied, than a snapshot is written, or than
 // deleted keys are freed and their holes closed. Each of these causes passes by itself, so the
@@ -12,13 +10,6 @@ import "go.etcd.io/raft/v3/raftpb"
 //     memory are not a quorum. Deletes and keep-alives are still committed.
 //   - A follower that the quorum does not need keeps receiving puts. At a slightly higher threshold
 //     it drops all new entries, and catches up later.
-
-// memoryReports holds the memory status that followers have reported to this leader. Each value is
-// the tick at which a report expires.
-type memoryReports struct {
-	okUntil   map[uint64]uint64 // followers with enough memory; never iterated
-	fullUntil uint64            // expiry of the last report that a follower is near its limit
-}
 
 // nearMemoryLimit reports whether this node's memory use is so close to Config.MemoryLimit that it
 // needs puts to pause.
@@ -57,44 +48,13 @@ func (n *Node) memoryFull(margin uint64) bool {
 		store+s.saving.logBytes+s.since.bytes+buffers/2 >= most
 }
 
-// reportMemory marks a heartbeat response if this node is near its memory limit. It uses
-// RejectHint, which raft reads only in append responses.
-func (n *Node) reportMemory(m *raftpb.Message) {
-	if !n.isInstalling() && n.nearMemoryLimit() {
-		m.RejectHint = new(uint64(1))
-	}
-}
-
-// noteMemory records whether the follower that sent the heartbeat response m is near its memory
-// limit, which it signals with a nonzero RejectHint. The report is valid for an election timeout.
-func (n *Node) noteMemory(m *raftpb.Message) {
-	r, until := &n.memoryReports, n.clock.ticks+uint64(n.config.ElectionTicks)
-	switch {
-	case m.GetTerm() != n.term:
-	case m.GetRejectHint() != 0:
-		r.fullUntil = until
-		delete(r.okUntil, m.GetFrom())
-	case r.okUntil == nil:
-		r.okUntil = map[uint64]uint64{m.GetFrom(): until}
-	default:
-		r.okUntil[m.GetFrom()] = until
-	}
-}
-
 // mustPausePuts reports whether this leader must refuse puts for lack of memory.
 func (n *Node) mustPausePuts() bool {
 	if n.nearMemoryLimit() {
 		return true
 	}
-	r := &n.memoryReports
-	if r.fullUntil <= n.clock.ticks {
-		return false
+	hasMemory := func(id uint64) bool {
+		return id == n.config.ID || n.peers.conditions(id)&(peerResponds|peerSilent|peerMemoryLow) == peerResponds
 	}
-	voters, withMemory := n.conf.GetVoters(), 0
-	for _, id := range voters {
-		if id == n.config.ID || r.okUntil[id] > n.clock.ticks {
-			withMemory++
-		}
-	}
-	return withMemory <= len(voters)/2
+	return n.peers.isMemoryLow() && !isQuorum(n.conf.GetVoters(), hasMemory)
 }

@@ -30,7 +30,7 @@ type healthTime struct {
 // healthReport is what a node has measured. It is immutable.
 type healthReport struct {
 	busy      bool // the node has had a client's request within the window
-	fit       bool // the node could serve writes as leader
+	canServe  bool // the node could serve writes as leader
 	disk, cpu delays
 	links     []linkReport
 	pause     handOverPause
@@ -52,7 +52,7 @@ func (h *healthMessage) encode() []byte {
 	if b = wire.AppendBool(b, r != nil); r == nil {
 		return b
 	}
-	b = wire.AppendBool(wire.AppendBool(b, r.busy), r.fit)
+	b = wire.AppendBool(wire.AppendBool(b, r.busy), r.canServe)
 	b = appendDelays(appendDelays(b, &r.disk), &r.cpu)
 	b = appendUvarints(b, uint64(len(r.links)))
 	for i := range r.links {
@@ -77,7 +77,7 @@ func decodeHealthMessage(b []byte) (h healthMessage, err error) {
 	h.sent = healthTime{d.Number(), int64(d.Number())}
 	h.echo = healthTime{d.Number(), int64(d.Number())}
 	if d.Bool() {
-		r := &healthReport{busy: d.Bool(), fit: d.Bool(), disk: d.delays(), cpu: d.delays()}
+		r := &healthReport{busy: d.Bool(), canServe: d.Bool(), disk: d.delays(), cpu: d.delays()}
 		r.links = make([]linkReport, d.Count(1+2*int(frequencies)))
 		for i := range r.links {
 			r.links[i] = linkReport{d.Number(), d.delays()}

@@ -44,25 +44,19 @@ type Node struct {
 	transfer         leaderTransfer
 	triedTransferees []uint64 // transfer targets tried since the disk hung
 	stall            stallDetector
-	forwardLinks     forwardLinks
+	forwardLink      forwardLinkTimer
 	health           health
 	logTime          logTime
-	// memberVersions holds, by node id, what each peer has reported. To keep the node
-	// deterministic, the map is never iterated.
-	memberVersions map[uint64]memberVersion
-	heap           heapReport
-	// memberMemory holds each member's Config.MemoryBytes. To keep the node deterministic, the map
-	// is never iterated.
-	memberMemory map[uint64]uint64
-	replacements replacements
-	evidence     evidence
+	peers            peerTable
+	heap             heapReport
+	replacements     replacements
+	evidence         evidence
 
 	leaderHeardAt uint64 // tick of the last message from a leader
 
 	timeoutNow *raftpb.Message // a MsgTimeoutNow that waits for a membership change
 	campaignAt uint64          // tick at which to campaign (see onPeerExited), or 0
 
-	memoryReports    memoryReports
 	diskLow          bool
 	diskTight        bool
 	gotHeartbeatResp bool // a heartbeat response arrived in this Step
@@ -107,8 +101,8 @@ func New(c Config, r Recovered) (*Node, error) {
 	n.applies.term, n.applies.ackedIndex = r.Snapshot.Term, r.Snapshot.Index
 	n.proposals.next = 1
 	n.snapshots.compacted = saved.Index
-	n.memberMemory = map[uint64]uint64{c.ID: c.MemoryBytes}
-	n.forwardLinks.down, n.stall.appendLinkDown = map[uint64]bool{}, map[uint64]bool{}
+	n.peers = peerTable{electionTicks: uint64(c.ElectionTicks)}
+	n.peers.update(c.ID).memoryBytes = c.MemoryBytes
 	n.leaderLease.restartHoldOff = c.LeaseReads && r.Restarted
 	n.leaderLease.driftMax = c.LeaseDriftNanos
 	n.role = Role{Term: n.term}
@@ -190,7 +184,7 @@ func (n *Node) handle(e *Event) {
 		n.onSnapshotSaved(e.Index, e.Failed)
 	case EventSnapshotSent:
 		n.onSnapshotSent(e.Peer, e.Failed)
-		n.stall.onSnapshotSent(e.Peer, e.Failed)
+		n.noteSnapshotSent(e.Peer, e.Failed)
 	case EventUnreachable:
 		n.raw.ReportUnreachable(e.Peer)
 		if e.PeerExited() {
@@ -211,10 +205,10 @@ func (n *Node) handle(e *Event) {
 	case EventSnapshotInstalled:
 		n.onSnapshotInstalled(e.Staged)
 	case EventMemberVersion:
-		newest, predatesReplacement := e.MemberVersion()
-		n.onMemberVersion(e.Peer, memberVersion{newest, predatesReplacement})
+		version := &n.peers.update(e.Peer).version
+		version.newest, version.predatesReplacement = e.MemberVersion()
 	case EventMemberMemory:
-		n.memberMemory[e.Peer] = e.MemoryBytes()
+		n.peers.update(e.Peer).memoryBytes = e.MemoryBytes()
 	case EventApplicant:
 		n.onApplicant(e.Applicant)
 	case EventMemberReport:
@@ -224,11 +218,11 @@ func (n *Node) handle(e *Event) {
 	case EventHeap:
 		n.onHeap(e.HeapBytes())
 	case EventLinkProgress:
-		n.stall.onLinkProgress(e.Peer, n.clock.ticks)
+		n.onLinkProgress(e.Peer)
 	case EventForwardLink:
-		n.forwardLinks.down[e.Peer] = e.LinkDown()
+		n.peers.update(e.Peer).forwardLinkDown = e.LinkDown()
 	case EventAppendLink:
-		n.stall.appendLinkDown[e.Peer] = e.LinkDown()
+		n.peers.update(e.Peer).appendLinkDown = e.LinkDown()
 	case EventLogRead:
 		n.onLogRead(e.Read, e.LogUnreadable())
 	case EventDiskTight:
@@ -323,12 +317,8 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 		return
 	}
 	if m.GetType() == raftpb.MsgHeartbeatResp {
-		if n.isInstalling() {
-			m.Reject = new(true)
-		}
 		n.acks.requestLogCheck(m)
-		n.reportMemory(m)
-		n.reportFitness(m)
+		n.addSignals(m)
 	}
 	n.assertMaySend(m)
 	n.effects.Messages = append(n.effects.Messages, m)
@@ -367,6 +357,7 @@ func (n *Node) onRole(soft *raft.SoftState) {
 	}
 	n.proposals.inflight, n.proposals.batchLimit = nil, batchLimit{}
 	n.proposals.policy = batchPolicy{lastArrival: n.clock.now}
+	n.peers.forgetFollowers()
 	n.stall.onRole(next, n.clock.ticks)
 	n.leaderLease.invalidate()
 	n.restartReads()
@@ -375,10 +366,10 @@ func (n *Node) onRole(soft *raft.SoftState) {
 
 // onLostLeadership refuses the queued proposals, which are not in a log entry yet. Proposals that
 // are in the log stay pending, because the next leader may commit them. It also forgets which
-// followers need or install a snapshot, the applicants, and how long commits took.
+// followers need a snapshot, the applicants, and how long commits took.
 func (n *Node) onLostLeadership() {
 	n.refuseQueued(n.notLeaderReason())
-	n.snapshots.laggards, n.snapshots.installers = nil, nil
+	n.snapshots.laggards = nil
 	n.log.retained.base, n.log.readAhead = 0, nil
 	n.replacements = replacements{}
 	n.health.commits, n.health.timedIndex = delayWindow{}, 0
@@ -427,9 +418,9 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 		n.inheritLaggard(m)
 	case raftpb.MsgHeartbeatResp:
 		n.gotHeartbeatResp = true
-		n.noteInstaller(m)
-		n.noteMemory(m)
-		n.noteFitness(m)
+		if n.role.State == Leader && m.GetTerm() == n.term {
+			n.peers.onResponse(m.GetFrom(), decodeSignals(m))
+		}
 		n.onLogCheckRequest(m)
 	case raftpb.MsgReadIndex:
 		take = n.canAnswerReadIndex() && !n.answerWithoutRound(m)

@@ -160,9 +160,8 @@ func (n *Node) timeLinks() {
 // up with the commit index. A follower that lags says nothing about the quorum: its disk may hang,
 // or be idle because its link is slow.
 func (n *Node) commitWaitsForDisk() bool {
-	silenceMax := responseElections * uint64(n.config.ElectionTicks)
-	return n.appendTicks() > 1 || slices.ContainsFunc(n.stall.voters, func(v voterProgress) bool {
-		responds := v.respondedAt > 0 && n.clock.ticks-v.respondedAt < silenceMax
-		return responds && v.flags&flagDiskIdle == 0 && v.match >= n.stall.commit
+	return n.appendTicks() > 1 || slices.ContainsFunc(n.conf.GetVoters(), func(id uint64) bool {
+		diskBusy := n.peers.conditions(id)&(peerResponds|peerDiskIdle) == peerResponds
+		return diskBusy && n.peers.follower(id).match >= n.stall.commit
 	})
 }

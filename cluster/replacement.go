@@ -51,12 +51,8 @@ type Applicant struct {
 	Automatic bool
 }
 
-// replacements is what a leader knows about applicants and silent members. It is reset when
-// leadership ends.
+// replacements is what a leader knows about applicants. It is reset when leadership ends.
 type replacements struct {
-	// heardAt holds the last tick at which raft counted a member as active, or else the first tick
-	// at which this leader saw it. It is never iterated.
-	heardAt    map[uint64]uint64
 	applicants []application // at most one for each member
 	// backoffs has an entry, by number, for each node to which this leader has added a successor
 	// since an operator's last request for it. It is never iterated.
@@ -126,24 +122,20 @@ func (n *Node) noteActiveMembers() {
 	if n.role.State != Leader {
 		return
 	}
-	r := &n.replacements
-	if r.heardAt == nil {
-		r.heardAt, r.backoffs = map[uint64]uint64{}, map[uint64]backoff{}
-	}
 	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
-		if _, seen := r.heardAt[id]; pr.RecentActive || !seen {
-			r.heardAt[id] = n.clock.ticks
+		if f := n.peers.follower(id); pr.RecentActive {
+			f.activeAt = n.clock.ticks
 		}
 	})
 }
 
 // silentTicks returns for how long this leader has observed that a member does not respond.
 func (n *Node) silentTicks(member uint64) uint64 {
-	at, seen := n.replacements.heardAt[member]
-	if pr, _ := n.progressOf(member); pr.RecentActive || !seen || member == n.config.ID {
+	f := n.peers.peer(member).follower
+	if pr, _ := n.progressOf(member); pr.RecentActive || f == nil || member == n.config.ID {
 		return 0
 	}
-	return n.clock.ticks - at
+	return n.clock.ticks - f.activeAt
 }
 
 // nextStepOfSuccessors returns the change that continues or cancels a replacement that has begun.
@@ -185,7 +177,8 @@ func (n *Node) nextStepOfApplicants() (MemberChange, bool) {
 		member, found := n.members.FindNode(number)
 		b := r.backoffs[number]
 		invariant.Assert(n.clock.now-a.reachedAt <= applicantExpiryNanos, "applicant %d has not expired", a.ID)
-		if r.heardAt[member.ID] > b.addedAt+uint64(backoffResetElections*n.config.ElectionTicks) {
+		resetAt := b.addedAt + uint64(backoffResetElections*n.config.ElectionTicks)
+		if found && n.peers.follower(member.ID).activeAt > resetAt {
 			b.successors = 0
 		}
 		wait := wait << min(max(b.successors-successorsFree, 0), backoffDoublingsMax)
@@ -201,6 +194,9 @@ func (n *Node) nextStepOfApplicants() (MemberChange, bool) {
 			return MemberChange{Kind: Remove, Member: Member{ID: earlier.ID}}, true
 		}
 		if n.members.Full() == "" && n.membersBehindReplacement(member.ID) == nil {
+			if r.backoffs == nil {
+				r.backoffs = map[uint64]backoff{}
+			}
 			r.backoffs[number] = backoff{successors: b.successors + 1, addedAt: n.clock.ticks}
 			return MemberChange{Kind: addSuccessor, Member: Member{ID: a.ID, Instance: a.Instance}}, true
 		}
@@ -259,7 +255,7 @@ func (n *Node) membersBehindReplacement(lost uint64) (behind []uint64) {
 	for i := range n.members.Members {
 		id := n.members.Members[i].ID
 		exempt := id == lost || n.findApplication(NodeNumber(id)) != nil && !n.isResponding(id)
-		if !exempt && (slices.Contains(outdated, id) || n.memberVersions[id].predatesReplacement) {
+		if !exempt && (slices.Contains(outdated, id) || n.peers.peer(id).version.predatesReplacement) {
 			behind = append(behind, id)
 		}
 	}

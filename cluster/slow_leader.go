@@ -118,7 +118,7 @@ func (n *Node) isSteadilySlowerThanLeader(v healthView, cause SlowCause) bool {
 		own = h.cpu.steady()
 	case SlowLink:
 		own = v.medianOfOthers(self, func(other *memberHealth) delayRange {
-			return delayRange{atLeast: h.peer(other.id).roundTrips.steady()}
+			return delayRange{atLeast: h.link(other.id).roundTrips.steady()}
 		}).atLeast
 	}
 	return leader != nil && threshold{frequency: mostly}.exceeds(own, v.leaderDelay(leader, sometimes).atMost)
@@ -172,9 +172,9 @@ func (n *Node) admitHandOver(s SlowNode, f frequency) bool {
 // canTakeOver reports whether a voter with the progress pr keeps up, and is neither slow nor unfit
 // to lead as far as this leader knows.
 func (n *Node) canTakeOver(id uint64, pr tracker.Progress) bool {
-	report := n.health.reportOf(id)
+	report := n.peers.peer(id).report
 	return pr.State == tracker.StateReplicate && pr.Match >= n.health.commit && !n.isSlow(id) &&
-		(report == nil || report.fit)
+		(report == nil || report.canServe)
 }
 
 // diskBehindQuorum reports whether this leader's syncs take clearly longer than the other voters

@@ -30,10 +30,7 @@ type snapshotState struct {
 	catchingUp bool
 
 	laggards []laggard
-	// installers are the followers whose last heartbeat response said that they are installing a
-	// snapshot.
-	installers []uint64
-	staged     *Staged // the snapshot of the MsgSnap that raft is processing
+	staged   *Staged // the snapshot of the MsgSnap that raft is processing
 	// install identifies the received snapshot from which the driver is building a state machine,
 	// or is zero. Until that machine arrives, no entry is applied and no read is answered.
 	install SnapshotMark

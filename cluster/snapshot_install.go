@@ -2,10 +2,8 @@ package cluster
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/lockstepdb/lockstep/kv"
-	"go.etcd.io/raft/v3/raftpb"
 )
 
 // A received snapshot replaces the state in these steps:
@@ -72,22 +70,7 @@ func (n *Node) swapMachine(m *kv.Machine) {
 	m.AnswerTxns(n.config.ID, n.config.Epoch)
 }
 
-// noteInstaller records from a heartbeat response whether a follower is installing a snapshot. Such
-// a follower sets Reject, which raft ignores in this message type. It acknowledges entries like any
-// other follower, but it cannot become leader, and may soon stop accepting entries.
-func (n *Node) noteInstaller(m *raftpb.Message) {
-	if n.role.State != Leader || m.GetTerm() != n.term {
-		return
-	}
-	s, peer := &n.snapshots, m.GetFrom()
-	if i := slices.Index(s.installers, peer); i >= 0 && !m.GetReject() {
-		s.installers = slices.Delete(s.installers, i, i+1)
-	} else if i < 0 && m.GetReject() {
-		s.installers = append(s.installers, peer)
-	}
-}
-
-// isPeerInstalling reports whether a follower of this leader is installing a snapshot.
-func (n *Node) isPeerInstalling(peer uint64) bool {
-	return slices.Contains(n.snapshots.installers, peer)
-}
+// isPeerInstalling reports whether a follower of this leader is installing a snapshot. It then
+// acknowledges entries like any other follower, but it cannot become leader, and may soon stop
+// accepting entries.
+func (n *Node) isPeerInstalling(peer uint64) bool { return n.peers.has(peer, peerInstalling) }

@@ -1,10 +1,7 @@
 package cluster
 
 import (
-	"slices"
-
 	"go.etcd.io/raft/v3"
-	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 )
 
@@ -32,8 +29,6 @@ const (
 	helpedPatienceFactor = 4
 	// patienceReportsMin is the least patience, in intervals of Config.ProgressNanos.
 	patienceReportsMin = 4
-	// responseElections is for how many election timeouts a heartbeat response counts.
-	responseElections = 2
 	// After failedSnapshotsMax failures in a row, bytes that reach a voter are no progress: a
 	// transfer may get equally far each time.
 	failedSnapshotsMax = 3
@@ -41,12 +36,10 @@ const (
 
 // stallDetector decides when a leader resigns because nothing commits. Times are in ticks.
 type stallDetector struct {
-	voters         []voterProgress // empty unless this node leads
-	commit         uint64          // the commit index at the last tick
-	progressAt     uint64          // when a quorum last made progress, or had nothing to do
-	reachableAt    uint64          // when the voters that can't forward writes were last no quorum
-	neededAt       uint64          // when the other voters last could not have replaced this leader
-	appendLinkDown map[uint64]bool // this node's own links, by peer; never iterated
+	commit      uint64 // the commit index at the last tick
+	progressAt  uint64 // when a quorum last made progress, or had nothing to do
+	reachableAt uint64 // when the voters that can't forward writes were last no quorum
+	neededAt    uint64 // when the other voters last could not have replaced this leader
 
 	resignations uint64
 	doublings    int    // of the patience
@@ -54,95 +47,25 @@ type stallDetector struct {
 	roleSince    uint64 // when the term, the leader or this node's state last changed
 }
 
-// voterProgress is what a leader knows of one voter, which may be itself. Times are in ticks.
-type voterProgress struct {
-	id, match  uint64
-	progressAt uint64
-	// flags are those of the voter's last heartbeat response, which arrived at respondedAt.
-	flags, respondedAt uint64
-	// failedSnapshots counts the transfers that have failed since the voter last acknowledged
-	// entries. After the first, a transfer is progress only while bytes arrive.
-	failedSnapshots int
-}
-
-// voter returns the state of a voter, or nil.
-func (s *stallDetector) voter(id uint64) *voterProgress {
-	for i := range s.voters {
-		if s.voters[i].id == id {
-			return &s.voters[i]
-		}
-	}
-	return nil
-}
-
 // onRole starts over after a change of term, leader or state.
 func (s *stallDetector) onRole(role Role, now uint64) {
-	s.voters, s.roleSince = s.voters[:0], now
-	s.progressAt, s.reachableAt, s.neededAt = now, now, now
+	s.roleSince, s.progressAt, s.reachableAt, s.neededAt = now, now, now, now
 	if role.Leader != 0 {
 		s.deferUntil = 0
 	}
 }
 
 // onLinkProgress handles EventLinkProgress.
-func (s *stallDetector) onLinkProgress(peer, now uint64) {
-	if v := s.voter(peer); v != nil && v.failedSnapshots < failedSnapshotsMax {
-		v.progressAt = now
+func (n *Node) onLinkProgress(peer uint64) {
+	if f := n.peers.peer(peer).follower; f != nil && f.failedSnapshots < failedSnapshotsMax {
+		f.progressAt = n.clock.ticks
 	}
 }
 
-// onSnapshotSent records the end of a snapshot's transfer.
-func (s *stallDetector) onSnapshotSent(peer uint64, failed bool) {
-	if v := s.voter(peer); v != nil && failed {
-		v.failedSnapshots++
-	}
-}
-
-// The flags that a follower sets in the field Vote of its heartbeat responses, which raft does not
-// read in messages between nodes. The health reports are no substitute: they are optional, and
-// tolerate a much slower disk.
-const (
-	// flagFit says that the follower could help another leader to commit. Earlier releases never
-	// set it, since they report neither a slow write nor their progress within an entry.
-	flagFit = 1 << iota
-	// flagCannotForward says that the follower's forwarding link to this leader is down.
-	flagCannotForward
-	// flagDiskIdle says that the follower has waited less than a tick for its disk; see batchLimit.
-	flagDiskIdle
-)
-
-// reportFitness sets the flags of a heartbeat response. A follower is not fit while it installs a
-// snapshot, is near its memory limit, has waited for its disk for an election timeout, or has links
-// for appends to no quorum without the leader.
-//
-// The links matter if the fault is the same at all nodes. With TLS, a link that a wrong MTU has
-// broken can't connect again. So each resignation would cost a node's links, until no leader could
-// commit its first entry, which reads need.
-func (n *Node) reportFitness(m *raftpb.Message) {
-	voters, cut, flags := n.conf.GetVoters(), 0, uint64(0)
-	for _, id := range voters {
-		if id != m.GetTo() && n.stall.appendLinkDown[id] {
-			cut++
-		}
-	}
-	reachesQuorum := 2*(len(voters)-1-cut) > len(voters)
-	takesEntries := !m.GetReject() && m.GetRejectHint() == 0 && n.appendTicks() < uint64(n.config.ElectionTicks)
-	if reachesQuorum && takesEntries {
-		flags |= flagFit
-	}
-	if n.forwardLinks.down[m.GetTo()] {
-		flags |= flagCannotForward
-	}
-	if n.appendTicks() <= 1 {
-		flags |= flagDiskIdle
-	}
-	m.Vote = &flags
-}
-
-// noteFitness records the flags of a heartbeat response.
-func (n *Node) noteFitness(m *raftpb.Message) {
-	if v := n.stall.voter(m.GetFrom()); v != nil && m.GetTerm() == n.term {
-		v.flags, v.respondedAt = m.GetVote(), n.clock.ticks
+// noteSnapshotSent records the end of a snapshot's transfer.
+func (n *Node) noteSnapshotSent(peer uint64, failed bool) {
+	if f := n.peers.peer(peer).follower; f != nil && failed {
+		f.failedSnapshots++
 	}
 }
 
@@ -160,10 +83,10 @@ func (n *Node) resignIfStalled() {
 		return
 	}
 	n.trackProgress()
-	if !n.quorumReports(flagCannotForward) {
+	if !n.peers.quorumHas(n.conf.GetVoters(), peerCannotForward) {
 		s.reachableAt = now
 	}
-	if !n.quorumReports(flagFit) {
+	if !n.peers.quorumHas(n.conf.GetVoters(), peerCanCommit) {
 		s.neededAt = now
 	}
 	usefulAt := min(s.progressAt, s.reachableAt)
@@ -182,16 +105,11 @@ func (n *Node) resignIfStalled() {
 func (n *Node) trackProgress() {
 	s, now, last := &n.stall, n.clock.ticks, n.lastAppended()
 	first, _ := n.log.FirstIndex()
-	voters := n.conf.GetVoters()
-	s.voters = slices.DeleteFunc(s.voters, func(v voterProgress) bool { return !slices.Contains(voters, v.id) })
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if kind == raft.ProgressTypeLearner {
 			return
 		}
-		if s.voter(id) == nil {
-			s.voters = append(s.voters, voterProgress{id: id, progressAt: now})
-		}
-		v := s.voter(id)
+		v := n.peers.follower(id)
 		if pr.Match > v.match {
 			v.match, v.progressAt, v.failedSnapshots = pr.Match, now, 0
 		}
@@ -206,24 +124,13 @@ func (n *Node) trackProgress() {
 		s.commit, s.progressAt = n.commit, now
 		return
 	}
-	times := make([]uint64, 0, 8)
-	for i := range s.voters {
-		times = append(times, s.voters[i].progressAt)
-	}
-	slices.Sort(times)
-	s.progressAt = max(s.progressAt, times[(len(times)-1)/2])
-}
-
-// quorumReports reports whether the other voters that have lately responded with a flag form a
-// quorum.
-func (n *Node) quorumReports(flag uint64) bool {
-	count, ageMax := 0, responseElections*uint64(n.config.ElectionTicks)
-	for _, v := range n.stall.voters {
-		if v.flags&flag != 0 && n.clock.ticks-v.respondedAt < ageMax {
-			count++
+	voters := n.conf.GetVoters()
+	for _, voter := range voters {
+		since := n.peers.follower(voter).progressAt
+		if isQuorum(voters, func(id uint64) bool { return n.peers.follower(id).progressAt >= since }) {
+			s.progressAt = max(s.progressAt, since)
 		}
 	}
-	return 2*count > len(n.stall.voters)
 }
 
 func (n *Node) initialPatienceTicks() uint64 {

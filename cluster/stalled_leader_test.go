@@ -97,17 +97,6 @@ func TestAStalledLeaderStaysIfNoOtherCouldDoBetter(t *testing.T) {
 	}
 }
 
-func TestAFollowerThatMayDropEntriesIsNotFit(t *testing.T) {
-	n := newHangScenario(t, 3).nodes[2].node
-	flags := func(m *raftpb.Message) uint64 {
-		n.reportFitness(m)
-		return m.GetVote() & flagFit
-	}
-	require.EqualValues(t, flagFit, flags(&raftpb.Message{}))
-	require.Zero(t, flags(&raftpb.Message{Reject: new(true)}), "it installs a snapshot")
-	require.Zero(t, flags(&raftpb.Message{RejectHint: new(uint64(1))}), "it is near its memory limit")
-}
-
 func withOlderFollower(m *raftpb.Message) bool {
 	if m.GetType() == raftpb.MsgHeartbeatResp && m.GetFrom() == 2 {
 		m.Vote = nil

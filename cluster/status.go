@@ -133,7 +133,7 @@ func (n *Node) Status() Status {
 		s.Slow = append(s.Slow, verdict.SlowNode)
 	}
 	if n.role.State == Leader {
-		s.Peers, s.LeaseUntil = n.peers(), n.leaderLease.until
+		s.Peers, s.LeaseUntil = n.peerStatuses(), n.leaderLease.until
 		s.Overloaded = n.proposals.overload.Overloaded(n.clock.now)
 	}
 	return s
@@ -143,8 +143,8 @@ func (n *Node) Status() Status {
 // goroutine that calls Step may call it.
 func (n *Node) LeaseUntil() int64 { return n.leaderLease.until }
 
-// peers returns a leader's view of its peers. Raft visits them in the order of their ids.
-func (n *Node) peers() (list []PeerStatus) {
+// peerStatuses returns a leader's view of its peers. Raft visits them in the order of their ids.
+func (n *Node) peerStatuses() (list []PeerStatus) {
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if id == n.config.ID {
 			return

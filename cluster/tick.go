@@ -33,6 +33,7 @@ func (n *Node) onTick(now, wall int64) {
 	if !n.clock.advance(now, n.config.TickNanos) {
 		return
 	}
+	n.peers.now = n.clock.ticks
 	n.noteActiveMembers()
 	n.raw.Tick()
 	n.forgetSilentLeader()
@@ -49,7 +50,7 @@ func (n *Node) onTick(now, wall int64) {
 	n.assertDiskTested()
 	n.resignIfDiskHangs()
 	n.resignIfStalled()
-	n.forwardLinks.onTick(n.role.Leader)
+	n.forwardLink.onTick(n.role.Leader != 0, n.isForwardLinkDown())
 	n.checkHealth()
 	n.sendReports()
 	n.proposeTimeIfDue()

@@ -21,20 +21,13 @@ type memberVersion struct {
 	predatesReplacement bool
 }
 
-func (n *Node) onMemberVersion(peer uint64, version memberVersion) {
-	if n.memberVersions == nil {
-		n.memberVersions = map[uint64]memberVersion{}
-	}
-	n.memberVersions[peer] = version
-}
-
 // Applies returns the newest version of the command format (kv.BatchVersion) that a member
 // supports, or 0 if the member has not reported it. For this node it returns Config.VersionMax.
 func (n *Node) Applies(member uint64) uint64 {
 	if member == n.config.ID {
 		return n.config.VersionMax
 	}
-	return n.memberVersions[member].newest
+	return n.peers.peer(member).version.newest
 }
 
 // outdatedMembers returns the ids of the members that are not known to support the given version of

@@ -80,7 +80,7 @@ func TestAnUpgradeLooksAgainAtTheMembers(t *testing.T) {
 	require.False(t, node.propose())
 	require.Equal(t, []Reply{{ID: 1, Outcome: Refused, Reason: ReasonMembersBehind, Leader: 1, Behind: []uint64{7}}},
 		node.effects.Replies)
-	node.onMemberVersion(7, memberVersion{newest: kv.BatchVersion})
+	node.handle(new(MemberVersionEvent(7, kv.BatchVersion, false)))
 	queue(2)
 	require.True(t, node.propose())
 }
@@ -136,7 +136,7 @@ func TestAnUpgradedClusterSwitchesOnlyAsFarAsNeeded(t *testing.T) {
 
 func TestTheBudgetFollowsTheSmallestMember(t *testing.T) {
 	node := soloNode(t)
-	node.config.FoundingVersion, node.memberMemory[1] = 4, 900
+	node.config.FoundingVersion, node.peers.update(1).memoryBytes = 4, 900
 	budget := func(events ...Event) uint64 {
 		settleSoleVoter(node, events...)
 		return node.machine.Limits().MemoryBytes

@@ -1,0 +1,74 @@
+package cluster
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+)
+
+// A follower signals its state to the leader in fields of its heartbeat responses that raft does
+// not read there; docs/format/message.md lists them. The health reports are no substitute: they are
+// optional, and tolerate a much slower disk.
+
+// The flags in the field Vote.
+const (
+	// flagCanCommit says that the follower could help another leader to commit. Earlier releases
+	// never set it, since they report neither a slow write nor their progress within an entry.
+	flagCanCommit = 1 << iota
+	// flagCannotForward says that the follower's forwarding link to this leader is down.
+	flagCannotForward
+	// flagDiskIdle says that the follower has waited less than a tick for its disk; see batchLimit.
+	flagDiskIdle
+)
+
+// addSignals adds this follower's state to its heartbeat response. It can't help to commit while it
+// installs a snapshot, is near its memory limit, has waited for its disk for an election timeout,
+// or has links for appends to no quorum without the leader.
+//
+// The links matter if the fault is the same at all nodes. With TLS, a link that a wrong MTU has
+// broken can't connect again. So each resignation would cost a node's links, until no leader could
+// commit its first entry, which reads need.
+func (n *Node) addSignals(m *raftpb.Message) {
+	leader, flags := m.GetTo(), uint64(0)
+	// One voter is left out even if this node does not know the leader as a voter.
+	leftOut := slices.Contains(n.conf.GetVoters(), leader)
+	reachesQuorum := isQuorum(n.conf.GetVoters(), func(id uint64) bool {
+		up := id != leader && !n.peers.peer(id).appendLinkDown
+		if up && !leftOut {
+			leftOut = true
+			return false
+		}
+		return up
+	})
+	switch {
+	case n.isInstalling():
+		m.Reject = new(true)
+	case n.nearMemoryLimit():
+		m.RejectHint = new(uint64(1))
+	case reachesQuorum && n.appendTicks() < uint64(n.config.ElectionTicks):
+		flags |= flagCanCommit
+	}
+	if n.peers.peer(leader).forwardLinkDown {
+		flags |= flagCannotForward
+	}
+	if n.appendTicks() <= 1 {
+		flags |= flagDiskIdle
+	}
+	m.Vote = &flags
+}
+
+// decodeSignals returns the conditions that a heartbeat response signals.
+func decodeSignals(m *raftpb.Message) peerCondition {
+	c, flags := peerResponds, m.GetVote()
+	set := func(condition peerCondition, holds bool) {
+		if holds {
+			c |= condition
+		}
+	}
+	set(peerInstalling, m.GetReject())
+	set(peerMemoryLow, m.GetRejectHint() != 0)
+	set(peerCanCommit, flags&flagCanCommit != 0)
+	set(peerCannotForward, flags&flagCannotForward != 0)
+	set(peerDiskIdle, flags&flagDiskIdle != 0)
+	return c
+}

@@ -1,0 +1,60 @@
+package cluster
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestAQuorumIsMoreThanHalfOfTheVoters(t *testing.T) {
+	t.Parallel()
+	for voters, least := range map[int]int{0: 1, 1: 1, 2: 2, 3: 2, 4: 3, 5: 3, 7: 4} {
+		ids := []uint64{1, 2, 3, 4, 5, 6, 7}[:voters]
+		for count := range voters + 1 {
+			counts := func(id uint64) bool { return slices.Contains(ids[:count], id) }
+			require.Equal(t, count >= least, isQuorum(ids, counts), "%d of %d", count, voters)
+		}
+	}
+}
+
+func TestAResponseExpiresExceptForAnInstall(t *testing.T) {
+	t.Parallel()
+	table := peerTable{electionTicks: 10, now: 100}
+	response := peerResponds | peerMemoryLow | peerInstalling
+	table.onResponse(2, response)
+	for age, want := range map[uint64]peerCondition{
+		0: response, 9: response, 10: response | peerSilent, 19: response | peerSilent,
+		20: peerInstalling | peerSilent, 1000: peerInstalling | peerSilent,
+	} {
+		table.now = 100 + age
+		require.Equal(t, want, table.conditions(2), "after %d ticks", age)
+		require.Equal(t, age < 10, table.isMemoryLow(), "after %d ticks", age)
+	}
+}
+
+func TestAHealthReportExpiresAndOutlastsALeadership(t *testing.T) {
+	t.Parallel()
+	table, voters := peerTable{electionTicks: 10}, []uint64{1, 2, 3}
+	table.onResponse(2, peerResponds|peerCanCommit)
+	table.onReport(2, &healthReport{canServe: true})
+	table.ageReports()
+	table.onReport(3, &healthReport{canServe: true})
+	table.forgetFollowers()
+	require.Equal(t, peerCanServe, table.conditions(2))
+	for range reportIntervals {
+		require.True(t, table.quorumHas(voters, peerCanServe))
+		table.ageReports()
+	}
+	require.False(t, table.quorumHas(voters, peerCanServe))
+	require.Zero(t, table.conditions(2))
+}
+
+// A client can name any id as the target of a transfer.
+func TestAskingAboutAStrangerAddsNoRow(t *testing.T) {
+	t.Parallel()
+	table := peerTable{electionTicks: 10}
+	require.Zero(t, table.conditions(99))
+	require.Zero(t, table.peer(99))
+	require.Empty(t, table.rows)
+}
