@@ -69,7 +69,7 @@ type Config struct {
 	AppendsInflightMax int
 	// Wakes says that the driver performs Effects.WakeNanos, and begins each Step with an
 	// EventTick. Under a heavy load, writes then wait up to 2 ms for others, so that they share a
-	// batch; see batching.go.
+	// batch; see rule_batch_wait.go.
 	Wakes bool
 
 	// SnapshotEntries and SnapshotBytes start a snapshot once this many entries, or bytes of
@@ -143,7 +143,7 @@ type Config struct {
 	// replicates the smallest budget among all members as kv.Limits.MemoryBytes.
 	MemoryBytes uint64
 	// MemoryLimit is the memory that the node's process may use; 0: not known. Near the limit,
-	// snapshots start sooner and puts pause; see memory_pressure.go.
+	// snapshots start sooner and puts pause; see rule_memory.go.
 	MemoryLimit uint64
 }
 

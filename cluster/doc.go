@@ -45,6 +45,65 @@
 //
 // Raft keeps and modifies the messages that it is given, so each delivery needs its own copy.
 //
+// # Rules of health and load
+//
+// Raft replaces a silent leader, but tolerates a useless one and any load. These rules cover that.
+// A rule's file has its name with the prefix rule_, unless the table names another place. What
+// the rules know of peers is in peer_table.go, and onTick runs them. Times are the defaults.
+//
+//	rule             trigger                      action                    defers to
+//	---------------  ---------------------------  ------------------------  ---------------------
+//	hung_disk        an append has been pending   the leader transfers, at  any transfer; being
+//	                 for 1.5 s                    most twice, and then      needed for the quorum
+//	                                              steps down
+//	stalled_leader   for 3 s no quorum makes      the leader steps down     being needed for the
+//	                 progress, or a quorum can't                            quorum
+//	                 forward writes
+//	full_disk        free space is below the      the leader transfers      hung_disk; any
+//	                 reserve for 2.5 s                                      transfer; no quorum
+//	                                                                        of others with room
+//	slow_leader      another voter would lead     the leader transfers      hung_disk; any
+//	                 clearly faster                                         transfer; its pause
+//	                                                                        of 30 min;
+//	                                                                        saturated_leader
+//	---------------  ---------------------------  ------------------------  ---------------------
+//	slow_node        delays are over twice those  all nodes list the node   saturated_leader
+//	                 of the others (health.go)    as slow
+//	saturated_leader a leader under load seems    it sheds the load to see  its last result, for
+//	                 slow                         whether it is still slow  5 min
+//	unfit follower   it can't help to commit or   it signals that, and      -
+//	(peer_signals)   to serve writes              counts for no other rule
+//	campaign         the node is hung or          it does not campaign, or  -
+//	                 installing, has resigned,    lets the others go first
+//	                 is slow or has a full disk
+//	fast_failover    the leader's process exits   followers campaign early  campaign; leader lease
+//	silent_leader    no leader is heard for 1 s   the node forgets it       -
+//	readiness        a ReadIndex check takes 1 s  the node is not ready     -
+//	forward_link     that link is down for 3 s    the node is not ready     -
+//	---------------  ---------------------------  ------------------------  ---------------------
+//	queue_order      callers leave before their   late writes are held or   keep-alives and other
+//	                 writes are done              refused                   renewals
+//	batch_limit      a batch waits 0.5 s for      batches shrink            a busy disk in the
+//	                 links                                                  quorum
+//	batch_wait       over 1,000 writes a second,  batches wait 2 ms, or     batch_limit
+//	                 or a long round trip         more are in flight
+//	memory           the leader or a quorum is    puts are refused          -
+//	                 near its memory limit
+//	maintenance      8 entries applied in a tick  background work slows     memory
+//	CPU gate         goroutines wait 5 ms for a   calls wait for up to 1 s  keep-alives
+//	(package server) CPU
+//	silent laggard   a follower that catches up   the leader drops the      -
+//	(snapshot_*)     is silent for 30 s           entries kept for it
+//
+// Only the first four rules end a leadership. So do raft itself, at a later term or when no quorum
+// responds, and a requested transfer, which includes the leader's shutdown and its removal. If
+// several of them fire:
+//
+//   - A stalled leader steps down even if a transfer has begun.
+//   - One transfer runs at a time, and is never replaced. A request is refused meanwhile, and a
+//     rule waits.
+//   - Within a tick the table's order holds: a hung disk, then a full disk, then slowness.
+//
 // # Rejected alternatives
 //
 //   - One batch in flight between near nodes, instead of two: it gained nothing measurable.
@@ -78,27 +137,22 @@
 //
 //	node, config, status*                  the Node and its interface
 //	event*, effects                        the input and the output of a Step
-//	proposal, batching, append, apply      the path of a write
+//	proposal, append, apply                the path of a write
 //	read, follower_read, leader_lease      linearizable reads
-//	readiness                              whether the node can serve
-//	stalled_leader, forward_link           links that fail while heartbeats pass
-//	silent_leader                          forgetting a leader that is no longer heard
+//	rule_*                                 the rules of health and load; see above
+//	peer_table, peer_signals               what the node knows of its peers
+//	health, delay_window                   the delays that nodes measure and report
+//	leader_transfer                        a transfer of leadership, by request or by a rule
 //	tick, log_time                         timers, and the replicated clock that expires leases
 //	log_cache, log_retention               the log entries that are held in memory
 //	log_retained, log_read                 older entries on disk, for a follower that catches up
 //	snapshot*, backup, recovered, replay   saving, sending and installing snapshots; startup
-//	maintenance                            the pace of the machine's background work
-//	peer_table, peer_signals               what the node knows of its peers
 //	membership*, peer_admission            changes of members
 //	replacement*, node_number              a successor for a member that has lost its state
-//	health, delay_window, slow_*           slow nodes, and leaders that hand over
-//	load_shedding                          whether a leader is slow, or only saturated
-//	leader_transfer, fast_failover         changes of leader
 //	leader_commands, upgrade               commands that the leader proposes by itself
-//	disk_hang, disk_full, lost_entries     disks that hang, fill up or lose synced data
+//	lost_entries                           disks that lose synced data
 //	crosscheck, contradiction              directories that went back, and logs that have diverged
-//	memory_*, large_delete                 the use of memory, and backpressure
-//	overload                               more writes than the links or disks can carry
+//	memory_use, large_delete               the use of memory
 //	message*, codec, reason                peer messages and the reasons for refusals
 //	invariants*                            assertions, which are off in production
 //	logger, deprecated*                    raft's logger; names that are kept for compatibility

@@ -9,7 +9,7 @@ import (
 // Every node measures its syncs, the lateness of its ticks, and its round trips to all members, and
 // reports them to all members once in each interval (see delay_window.go). A leader alone could not
 // distinguish its own slow link from equal distances. From the reports, every node decides which
-// nodes are slow (slow_node.go), and a leader whether to hand over (slow_leader.go).
+// nodes are slow (rule_slow_node.go), and a leader whether to hand over (rule_slow_leader.go).
 //
 // While the cluster serves requests, round trips are measured at every tick, because packet loss
 // delays only a few of them. An idle cluster sends only the reports, and syncs once a minute.

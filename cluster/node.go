@@ -313,7 +313,7 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 	}
 	n.shortenProbe(m)
 	n.reportCommit(m)
-	if m.GetType() == raftpb.MsgPreVote && (!n.canLead() || n.defersCampaign()) || n.canSkipCommitNotice(m) {
+	if (m.GetType() == raftpb.MsgPreVote && !n.mayCampaign()) || n.canSkipCommitNotice(m) {
 		return
 	}
 	if m.GetType() == raftpb.MsgHeartbeatResp {
@@ -323,10 +323,6 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 	n.assertMaySend(m)
 	n.effects.Messages = append(n.effects.Messages, m)
 }
-
-// canLead reports whether this node could serve writes as leader. If not, it still votes but does
-// not campaign: it may have the longest log and win, and the others would then wait for it.
-func (n *Node) canLead() bool { return !n.isDiskHung() && !n.isInstalling() && !n.hasJustResigned() }
 
 // onRole updates n.role, and reacts to a change of term, leader or state.
 func (n *Node) onRole(soft *raft.SoftState) {

@@ -212,8 +212,8 @@ func (n *Node) deadline() uint64 { return n.clock.ticks + uint64(n.config.Reques
 func (n *Node) requestNanos() int64 { return int64(n.config.RequestTicks) * n.config.TickNanos }
 
 // propose batches the queued commands into entries and proposes them together, unless too many
-// batches are in flight, or the commands wait for more (see batching.go). Commands that queue up
-// meanwhile form the next batch. It reports whether it proposed anything.
+// batches are in flight, or the commands wait for more (see rule_batch_wait.go). Commands that
+// queue up meanwhile form the next batch. It reports whether it proposed anything.
 func (n *Node) propose() bool {
 	p := &n.proposals
 	waited := p.deferLarge

@@ -27,32 +27,49 @@ func (c *clock) advance(now, tickNanos int64) bool {
 	return true
 }
 
-// onTick handles EventTick. If a tick is due, it ticks raft and runs all timers.
+// onTick handles EventTick. If a tick is due, it ticks raft and runs all timers. The groups must
+// run in this order, for the reasons that they state. The package comment has a table of the rules.
 func (n *Node) onTick(now, wall int64) {
 	n.leaderLease.clockFresh, n.leaderLease.lastTick = true, clockReading{now, wall}
 	if !n.clock.advance(now, n.config.TickNanos) {
 		return
 	}
+	// The table of peers comes first, because all rules read it. It must note the active members
+	// before raft's tick, which may clear that record.
 	n.peers.now = n.clock.ticks
 	n.noteActiveMembers()
+
+	// Raft may now end this node's leadership or give up a transfer. n.role shows that only after
+	// the next Ready, so the rules that end a leadership ask isLeader.
 	n.raw.Tick()
 	n.forgetSilentLeader()
 	n.campaignIfDue()
 	n.leaderLease.onTick(n.clock.ticks, n.config.ElectionTicks)
+
+	// Requests expire before they are triaged or retried, so that no work is spent on them. A
+	// transfer that is over ends before the next group, which may begin another.
 	n.expireProposals()
 	n.refuseIfOverloaded()
 	n.timeLinks()
 	n.expireReads()
 	n.retryReads()
 	n.settleTransfer()
+
+	// These writes need an idle disk. The commit index comes first, since it tests the disk too.
 	n.writeCommitIfIdle()
 	n.probeDiskDuringSnapshot()
 	n.assertDiskTested()
+
+	// The rules that end a leadership run in their order of precedence: hung disk, stalled leader,
+	// and within checkHealth, full disk and slow leader.
 	n.resignIfDiskHangs()
 	n.resignIfStalled()
 	n.forwardLink.onTick(n.role.Leader != 0, n.isForwardLinkDown())
 	n.checkHealth()
 	n.sendReports()
+
+	// The leader's own entries come last. A transferee needs the entire log, so none is proposed
+	// once a transfer has begun.
 	n.proposeTimeIfDue()
 	n.advanceReplacements()
 	n.maintenance.onTick(n.machine.Applied())

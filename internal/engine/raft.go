@@ -32,7 +32,8 @@ import (
 // one response. Of consecutive acknowledgements, and of equal responses, only the highest or the
 // first may be sent. Appends and their responses can be overtaken by other messages. The node uses
 // these fields itself, so an engine must ignore them: Index, Reject, RejectHint and Vote of a
-// MsgHeartbeatResp, LogTerm of a MsgAppResp that accepts, and Context of a MsgSnap.
+// MsgHeartbeatResp, LogTerm of a MsgAppResp that accepts, Vote of one that rejects, Commit of a
+// MsgReadIndex, and Context of a MsgSnap.
 //
 // # Stepping down
 //

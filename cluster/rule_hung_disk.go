@@ -12,8 +12,8 @@ import (
 // A disk may hang, so that an append neither completes nor fails. Raft does not notice, because
 // heartbeats need no disk. But a leader proposes nothing while its appends are pending, so it would
 // acknowledge no write. If the other voters form a quorum without it, such a leader transfers
-// leadership, and does not campaign until its disk responds. Unlike a slow leader (slow_leader.go),
-// it needs no reports and observes no pause, because any other leader is better.
+// leadership, and does not campaign until its disk responds. Unlike a slow leader, it needs no
+// reports and observes no pause, because any other leader is better.
 
 const (
 	// hangElections is the number of election timeouts after which a pending append counts as hung.

@@ -12,7 +12,7 @@ import (
 // stays, because it can still serve reads. The same holds if a quorum can't forward writes to it:
 // it may then have nothing to commit, and would be the only ready node.
 //
-// A transfer, as for a hung disk (disk_hang.go), is not possible: no follower has the entire log.
+// A transfer, as for a hung disk, is not possible: no follower has the entire log.
 // Timing the commit itself would depose a leader whose link is merely slow, and its successor would
 // drop the entry that was on its way.
 //

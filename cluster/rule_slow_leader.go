@@ -196,10 +196,3 @@ func (n *Node) handOver(h HandOver) {
 	n.health.handOvers, n.health.lastHandOver = n.health.handOvers+1, h
 	n.beginTransfer(leaderTransfer{cause: transferSlow, to: h.To})
 }
-
-// defersCampaign reports whether this node lets the other voters campaign first, because it is
-// slow or its disk is full. It does so for one election timeout after it has lost its leader.
-func (n *Node) defersCampaign() bool {
-	return (n.isSlow(n.config.ID) || n.yieldsForFullDisk()) && (n.role.Leader != 0 ||
-		n.clock.ticks-n.health.leaderLostAt < uint64(n.config.ElectionTicks))
-}
