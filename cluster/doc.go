@@ -71,8 +71,9 @@
 //	                 of the others (health.go)    as slow
 //	saturated_leader a leader under load seems    it sheds the load to see  its last result, for
 //	                 slow                         whether it is still slow  5 min
-//	unfit follower   it can't help to commit or   it signals that, and      -
-//	(peer_signals)   to serve writes              counts for no other rule
+//	unfit follower   it can't help to commit or   no leader gives way for   hung_disk and
+//	(peer_signals)   to serve writes              it, or chooses it         requests, if there is
+//	                                                                        no better voter
 //	campaign         the node is hung or          it does not campaign, or  -
 //	                 installing, has resigned,    lets the others go first
 //	                 is slow or has a full disk
@@ -103,6 +104,8 @@
 //   - One transfer runs at a time, and is never replaced. A request is refused meanwhile, and a
 //     rule waits.
 //   - Within a tick the table's order holds: a hung disk, then a full disk, then slowness.
+//
+// All transfers without a named target share one choice of a successor; see peer_transferee.go.
 //
 // # Rejected alternatives
 //
@@ -141,6 +144,7 @@
 //	read, follower_read, leader_lease      linearizable reads
 //	rule_*                                 the rules of health and load; see above
 //	peer_table, peer_signals               what the node knows of its peers
+//	peer_transferee                        to which voter a leader hands over
 //	health, delay_window                   the delays that nodes measure and report
 //	leader_transfer                        a transfer of leadership, by request or by a rule
 //	tick, log_time                         timers, and the replicated clock that expires leases

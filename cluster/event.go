@@ -23,8 +23,8 @@ const (
 	EventRead
 	// EventChangeMember (ID, Change) requests a membership change.
 	EventChangeMember
-	// EventTransfer (ID, Peer) transfers leadership to the peer, or to the most up-to-date active
-	// voter if Peer is 0.
+	// EventTransfer (ID, Peer) transfers leadership to the peer, or to the voter that is best able
+	// to lead if Peer is 0.
 	EventTransfer
 	// EventSnapshotSaved (Index) says that the snapshot file of that index is durable. If it could
 	// not be written, Failed is set and Index is 0.

@@ -26,7 +26,6 @@ type health struct {
 	own           *healthReport // the last one
 	// idleIntervals counts the intervals since the last request of a client.
 	idleIntervals int
-	commit        uint64 // the commit index when the last interval ended
 
 	// commits holds how long a leader's entries take to commit, with or without its own disk. One
 	// entry at a time is timed: that of timedIndex, if it is not 0.
@@ -159,7 +158,7 @@ func (n *Node) checkHealth() {
 		n.endPauseIfProven(v)
 		n.handOverIfDiskFull()
 		n.handOverIfSlow(v)
-		h.commit, h.own.pause, report = n.commit, h.pause, h.own
+		h.own.pause, report = h.pause, h.own
 	} else {
 		n.advanceShedding(elapsed)
 	}

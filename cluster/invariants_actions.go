@@ -64,7 +64,6 @@ func (n *Node) assertDiskTested() {
 func (n *Node) assertHealth() {
 	h, s := &n.health, &n.health.shedding
 	invariant.Equal(h.intervalStart, n.clock.last, "a new interval starts with this tick")
-	invariant.Equal(h.commit, n.commit, "a new interval starts at the commit index")
 	invariant.Assert(s.requests == 0 && !s.crowded, "an interval starts without load (%d, %t)", s.requests, s.crowded)
 	invariant.Equal(len(h.links), len(h.own.links), "exactly the other members are measured")
 	for _, w := range h.ownWindows() {
@@ -190,13 +189,13 @@ func (n *Node) assertMayTransfer(t leaderTransfer) {
 		invariant.Assert(!n.isPeerInstalling(t.to), "the transferee %d installs no snapshot", t.to)
 	case n.isDiskHung():
 		last, tried := n.log.lastCached(), n.triedTransferees
-		invariant.Assert(pr.RecentActive && t.to != n.config.ID, "the transferee %d is an active peer", t.to)
+		invariant.Assert(t.to != n.config.ID, "the transferee %d is a peer", t.to)
 		invariant.Assert(pr.Match >= last, "the transferee %d has the entire log (%d of %d)", t.to, pr.Match, last)
 		invariant.Equal(slices.Index(tried, t.to), max(0, len(tried)-1), "each transferee is tried once")
 	default:
-		r := n.peers.peer(t.to).report
+		r, commit := n.peers.peer(t.to).report, n.peers.earlierCommit()
 		invariant.Equal(pr.State, tracker.StateReplicate, "the transferee follows the log")
-		invariant.Assert(pr.Match >= h.commit, "the transferee %d keeps up (entry %d of %d)", t.to, pr.Match, h.commit)
+		invariant.Assert(pr.Match >= commit, "the transferee %d keeps up (entry %d of %d)", t.to, pr.Match, commit)
 		invariant.Assert(!n.isSlow(t.to), "the transferee %d is not slow", t.to)
 		invariant.Assert(r == nil || r.canServe, "the transferee %d has not reported that it is unfit", t.to)
 		full := h.lastHandOver.DiskFull && n.diskLow && h.fullDisk.backoffIntervals > 0

@@ -1,14 +1,15 @@
 package cluster
 
 import (
+	"slices"
+
 	"go.etcd.io/raft/v3"
-	"go.etcd.io/raft/v3/tracker"
 )
 
 // leaderTransfer is a transfer of leadership that is in progress.
 type leaderTransfer struct {
 	active bool // raft is transferring; nothing is proposed meanwhile
-	// waiting is true while the transfer waits for a heartbeat response from any voter that could
+	// waiting is true while the transfer waits for a heartbeat response from the voter that should
 	// take over. The field active is then false, and writes continue.
 	waiting  bool
 	cause    transferCause
@@ -29,8 +30,7 @@ const (
 )
 
 // onTransfer handles the request with the given id to transfer leadership. The argument to is the
-// voter that should take over, or 0 for the most up-to-date one. The request is Done once another
-// node leads.
+// voter that should take over, or 0 for the best one. The request is Done once another node leads.
 func (n *Node) onTransfer(id, to uint64) {
 	if !n.isLeader() {
 		n.refuse(id, n.notLeaderReason())
@@ -55,8 +55,8 @@ func (n *Node) isLeader() bool {
 }
 
 // transferLeadership starts a leader transfer for the request with the given id. The argument
-// wanted is the voter that should take over, or 0 for the most up-to-date one. If no voter is known
-// to be active, the transfer waits for the next heartbeat responses: a new leader has none yet, and
+// wanted is the voter that should take over, or 0 for the best one. If that voter is not known to
+// be active, the transfer waits for the next heartbeat responses: a new leader has none yet, and
 // raft resets its record of them every election timeout.
 func (n *Node) transferLeadership(id, wanted uint64, cause transferCause) {
 	to, eligible := n.pickTransferee(wanted)
@@ -98,42 +98,20 @@ func (n *Node) handleTimeoutNow() {
 }
 
 // pickTransferee returns the voter to transfer leadership to: the wanted one or, if wanted is 0,
-// the most up-to-date active one. to is 0 if there is none now, and eligible reports whether there
-// may be one later.
+// the best one once that is active. to is 0 if there is none now, and eligible reports whether
+// there may be one later.
 func (n *Node) pickTransferee(wanted uint64) (to uint64, eligible bool) {
-	// A slow or unfit voter is chosen only if no other one keeps up. It is not enough to prefer the
-	// others, because raft may have just forgotten that they are active.
-	avoidSlow := false
-	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
-		if id == n.config.ID || kind == raft.ProgressTypeLearner || (wanted != 0 && id != wanted) {
-			return
+	voters := n.conf.GetVoters()
+	if wanted == 0 {
+		if best := bestTransferee(n.candidates(func(candidate) bool { return true })); best.active {
+			to = best.id
 		}
-		eligible = true
-		avoidSlow = avoidSlow || n.peers.peer(id).report != nil && n.canTakeOver(id, pr)
-	})
-	if wanted != 0 && eligible {
+		return to, len(voters) > 1
+	}
+	if slices.Contains(voters, wanted) {
 		return wanted, true
 	}
-	return n.mostCurrentVoter(func(id uint64, pr tracker.Progress) bool {
-		if r := n.peers.peer(id).report; avoidSlow && r != nil && !r.canServe {
-			return false
-		}
-		return eligible && pr.RecentActive && !(avoidSlow && n.isSlow(id))
-	}), eligible
-}
-
-// mostCurrentVoter returns the other voter with the longest log among those that are acceptable and
-// install no snapshot, or 0.
-func (n *Node) mostCurrentVoter(acceptable func(id uint64, pr tracker.Progress) bool) (to uint64) {
-	match := uint64(0)
-	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
-		// Raft visits peers in the order of their ids, so the lowest id wins a tie.
-		if id != n.config.ID && kind != raft.ProgressTypeLearner && (to == 0 || pr.Match > match) &&
-			!n.isPeerInstalling(id) && acceptable(id, pr) {
-			to, match = id, pr.Match
-		}
-	})
-	return to
+	return 0, false
 }
 
 // settleTransfer ends a transfer, and replies to its request, once the outcome is known.
@@ -155,6 +133,7 @@ func (n *Node) settleTransfer() {
 		// Raft gave up after an election timeout, but its MsgTimeoutNow may still reach the
 		// transferee, so the outcome is unknown.
 		r.Outcome, r.Reason = Unknown, ReasonExpired
+		n.peers.onTransferFailed(t.to)
 	case n.clock.ticks >= t.deadline:
 		r.Outcome, r.Reason = Unknown, ReasonExpired
 	default:

@@ -1,10 +1,6 @@
 package cluster
 
-import (
-	"slices"
-
-	"go.etcd.io/raft/v3/raftpb"
-)
+import "go.etcd.io/raft/v3/raftpb"
 
 // A follower signals its state to the leader in fields of its heartbeat responses that raft does
 // not read there; docs/format/message.md lists them. The health reports are no substitute: they are
@@ -19,6 +15,9 @@ const (
 	flagCannotForward
 	// flagDiskIdle says that the follower has waited less than a tick for its disk; see batchLimit.
 	flagDiskIdle
+	// flagPresent is always set, so that a follower with no other flag differs from one of an
+	// earlier release, whose state is unknown.
+	flagPresent
 )
 
 // addSignals adds this follower's state to its heartbeat response. It can't help to commit while it
@@ -29,16 +28,9 @@ const (
 // broken can't connect again. So each resignation would cost a node's links, until no leader could
 // commit its first entry, which reads need.
 func (n *Node) addSignals(m *raftpb.Message) {
-	leader, flags := m.GetTo(), uint64(0)
-	// One voter is left out even if this node does not know the leader as a voter.
-	leftOut := slices.Contains(n.conf.GetVoters(), leader)
+	leader, flags := m.GetTo(), uint64(flagPresent)
 	reachesQuorum := isQuorum(n.conf.GetVoters(), func(id uint64) bool {
-		up := id != leader && !n.peers.peer(id).appendLinkDown
-		if up && !leftOut {
-			leftOut = true
-			return false
-		}
-		return up
+		return id != leader && !n.peers.peer(id).appendLinkDown
 	})
 	switch {
 	case n.isInstalling():
@@ -68,6 +60,7 @@ func decodeSignals(m *raftpb.Message) peerCondition {
 	set(peerInstalling, m.GetReject())
 	set(peerMemoryLow, m.GetRejectHint() != 0)
 	set(peerCanCommit, flags&flagCanCommit != 0)
+	set(peerUnfit, m.GetRejectHint() != 0 || (flags != 0 && flags&flagCanCommit == 0))
 	set(peerCannotForward, flags&flagCannotForward != 0)
 	set(peerDiskIdle, flags&flagDiskIdle != 0)
 	return c

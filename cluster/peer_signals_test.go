@@ -19,7 +19,7 @@ func TestAFollowerSignalsItsLinks(t *testing.T) {
 	n.Step(AppendLinkEvent(1, true))
 	require.Equal(t, peerResponds|peerDiskIdle|peerCanCommit, signalsOf(n), "another leader needs no link to node 1")
 	n.Step(AppendLinkEvent(3, true), ForwardLinkEvent(1, true))
-	require.Equal(t, peerResponds|peerDiskIdle|peerCannotForward, signalsOf(n))
+	require.Equal(t, peerResponds|peerDiskIdle|peerCannotForward|peerUnfit, signalsOf(n))
 }
 
 func TestAFollowerThatMayDropEntriesCannotHelpToCommit(t *testing.T) {
@@ -29,4 +29,17 @@ func TestAFollowerThatMayDropEntriesCannotHelpToCommit(t *testing.T) {
 	full := newHangScenario(t, 3).nodes[2].node
 	full.config.MemoryLimit = 1
 	require.Equal(t, peerMemoryLow, signalsOf(full)&(peerMemoryLow|peerCanCommit))
+}
+
+func TestAFollowerWithoutFlagsIsNotUnfit(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, peerResponds, decodeSignals(&raftpb.Message{}))
+	withoutFlagPresent := &raftpb.Message{Vote: new(uint64(flagDiskIdle))}
+	require.Equal(t, peerResponds|peerDiskIdle|peerUnfit, decodeSignals(withoutFlagPresent))
+
+	s := newHangScenario(t, 3)
+	s.hangs[2] = true
+	s.write(1)
+	s.advanceTicks(electionTicks)
+	require.Equal(t, peerResponds|peerUnfit, signalsOf(s.nodes[2].node), "with no flag but flagPresent")
 }

@@ -10,6 +10,8 @@ type peerTable struct {
 	now           uint64
 	// rows has one row for each present or former member that the node has met, itself included.
 	rows []peer
+	// commits holds the commit index at each tick of the last election timeout, oldest first.
+	commits []uint64
 }
 
 // peer is one row of the table.
@@ -37,20 +39,32 @@ type follower struct {
 	// failedSnapshots counts the transfers that have failed since the member last acknowledged
 	// entries. After the first, a transfer is progress only while bytes arrive.
 	failedSnapshots int
+
+	failedTransfers int    // of leadership to the member
+	retryAt         uint64 // the end of peerBackingOff
 }
 
 // peerCondition is a set of facts about a peer. A fact that is not in the set may be unknown.
 type peerCondition uint16
 
 const (
-	peerResponds      peerCondition = 1 << iota // it has lately responded to a heartbeat
-	peerCanCommit                               // see flagCanCommit
-	peerDiskIdle                                // see flagDiskIdle
-	peerMemoryLow                               // it is near its memory limit
-	peerCanServe                                // see healthReport.canServe
-	peerCannotForward                           // see flagCannotForward
-	peerSilent                                  // it has not responded for an election timeout
-	peerInstalling                              // it installs a snapshot, until it says otherwise
+	peerResponds   peerCondition = 1 << iota // it has lately responded to a heartbeat
+	peerCanCommit                            // see flagCanCommit
+	peerDiskIdle                             // see flagDiskIdle
+	peerMemoryLow                            // it is near its memory limit
+	peerInstalling                           // it installs a snapshot, until it says otherwise
+	peerCanServe                             // see healthReport.canServe
+
+	// The rest are flaws of a transferee. Each is worse than all before it together. Only
+	// Node.candidates sets peerSlow and peerBehind.
+	peerBackingOff    // a transfer to it has lately failed
+	peerSlow          // see rule_slow_node.go
+	peerCannotForward // see flagCannotForward
+	peerUnfit         // it says that it can't commit or can't serve; no report is not enough
+	peerBehind        // it lacks entries that were committed an election timeout ago
+	peerSilent        // it has not responded for an election timeout
+
+	peerFlaws = ^(peerBackingOff - 1)
 )
 
 const (
@@ -59,6 +73,10 @@ const (
 	// reportIntervals is for how many intervals, each of an election timeout, a health report
 	// counts.
 	reportIntervals = 4
+	// A transfer that fails holds up writes for an election timeout. The first backoff after it is
+	// as long, and each further one four times longer, at most transferBackoffsMax times: 128 s
+	// with the default timings. A leader with a full disk must not give up altogether.
+	transferBackoffsMax = 4
 )
 
 // peer returns a copy of an id's row, which is empty if nothing is known.
@@ -88,6 +106,29 @@ func (t *peerTable) follower(id uint64) *follower {
 		p.follower = &follower{respondedAt: t.now, activeAt: t.now, progressAt: t.now}
 	}
 	return p.follower
+}
+
+// onTick records a tick, and the node's commit index.
+func (t *peerTable) onTick(now, commit uint64) {
+	t.now, t.commits = now, append(t.commits, commit)
+	if uint64(len(t.commits)) > t.electionTicks+1 {
+		t.commits = t.commits[1:]
+	}
+}
+
+// earlierCommit returns the commit index of an election timeout ago.
+func (t *peerTable) earlierCommit() uint64 {
+	if len(t.commits) == 0 {
+		return 0
+	}
+	return t.commits[0]
+}
+
+// onTransferFailed records that a voter has not taken over from this leader.
+func (t *peerTable) onTransferFailed(id uint64) {
+	f := t.follower(id)
+	f.retryAt = t.now + t.electionTicks<<(2*min(f.failedTransfers, transferBackoffsMax))
+	f.failedTransfers++
 }
 
 // onResponse records the conditions of a heartbeat response in this leader's term.
@@ -131,11 +172,17 @@ func (t *peerTable) conditions(id uint64) (c peerCondition) {
 		if t.now-f.respondedAt >= t.electionTicks {
 			c |= peerSilent
 		}
+		if t.now < f.retryAt {
+			c |= peerBackingOff
+		}
 	}
-	if p.report != nil && p.report.canServe {
-		c |= peerCanServe
+	switch {
+	case p.report == nil:
+		return c
+	case p.report.canServe:
+		return c | peerCanServe
 	}
-	return c
+	return c | peerUnfit
 }
 
 // has reports whether a peer has any of the conditions c.

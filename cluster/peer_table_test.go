@@ -58,3 +58,30 @@ func TestAskingAboutAStrangerAddsNoRow(t *testing.T) {
 	require.Zero(t, table.peer(99))
 	require.Empty(t, table.rows)
 }
+
+func TestTheBackoffAfterFailedTransfersGrowsUpToABound(t *testing.T) {
+	t.Parallel()
+	table := peerTable{electionTicks: 10}
+	for _, want := range []uint64{10, 40, 160, 640, 2560, 2560} {
+		failedAt := table.now
+		table.onTransferFailed(2)
+		for table.has(2, peerBackingOff) {
+			table.onTick(table.now+1, 0)
+		}
+		require.Equal(t, want, table.now-failedAt)
+	}
+	table.onTransferFailed(2)
+	table.forgetFollowers()
+	require.Zero(t, table.conditions(2), "a new leadership starts over")
+}
+
+func TestTheEarlierCommitIsAnElectionTimeoutOld(t *testing.T) {
+	t.Parallel()
+	table := peerTable{electionTicks: 10}
+	require.Zero(t, table.earlierCommit())
+	for tick := uint64(1); tick <= 100; tick++ {
+		table.onTick(tick, 1000+tick)
+	}
+	require.EqualValues(t, 1090, table.earlierCommit())
+	require.Len(t, table.commits, 11)
+}

@@ -1,7 +1,5 @@
 package cluster
 
-import "go.etcd.io/raft/v3/tracker"
-
 // A leader refuses puts while its free disk space is below the reserve. It hands over if the voters
 // that report room form a quorum. Otherwise it stays: another leader would accept puts until a node
 // that the quorum needs has used up its reserve, and then even reads and deletes would fail.
@@ -41,9 +39,8 @@ func (n *Node) handOverIfDiskFull() {
 	if w.waitedIntervals++; w.waitedIntervals < wait || n.transfer.active || n.transfer.waiting || n.isDiskHung() {
 		return
 	}
-	to := n.mostCurrentVoter(func(id uint64, pr tracker.Progress) bool {
-		return n.peers.has(id, peerCanServe) && n.canTakeOver(id, pr)
-	})
+	hasRoom := func(c candidate) bool { return c.isFlawless() && n.peers.has(c.id, peerCanServe) }
+	to := bestTransferee(n.candidates(hasRoom)).id
 	if to != 0 {
 		*w = fullDiskWait{backoffIntervals: min(2*wait, fullDiskWaitIntervalsMax) - fullDiskWaitIntervalsMin}
 		n.handOver(HandOver{To: to, DiskFull: true})

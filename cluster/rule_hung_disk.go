@@ -94,7 +94,11 @@ func (n *Node) resignIfDiskHangs() {
 	if !n.isLeader() || n.transfer.active || n.mayBeginSegment() {
 		return
 	}
-	to, quorate := n.pickHealthyVoter()
+	quorate := isQuorum(n.conf.GetVoters(), n.hasWorkingDisk)
+	to := bestTransferee(n.candidates(func(c candidate) bool {
+		// A voter that still lacks entries may have a hung disk too.
+		return c.match >= n.lastAppended() && !slices.Contains(n.triedTransferees, c.id)
+	})).id
 	switch {
 	case !quorate && n.mustWithholdEntries(n.term):
 		// This leader withholds its new entries until they are durable (see mustBeDurableFirst), so
@@ -124,28 +128,16 @@ func (n *Node) hasUnappliedChange() bool {
 	})
 }
 
-// pickHealthyVoter returns the first voter that could take over now and was not tried before, or 0.
-// Slow voters come last. quorate reports whether the other voters with working disks form a quorum.
+// hasWorkingDisk reports whether a voter other than this leader responds, and its disk works.
 //
-// A voter's disk works if the voter has acknowledged this node's entire log, which was sent to all
-// voters when the hung append began. A voter that needs a snapshot cannot acknowledge it, and is
-// presumed healthy, because this node cannot write a snapshot for it.
-func (n *Node) pickHealthyVoter() (to uint64, quorate bool) {
-	last := n.lastAppended()
+// The disk works if the voter has acknowledged this node's entire log, which was sent to all voters
+// when the hung append began. A voter that needs a snapshot cannot acknowledge it, and is presumed
+// healthy, because this node cannot write a snapshot for it.
+func (n *Node) hasWorkingDisk(voter uint64) bool {
+	pr, _ := n.progressOf(voter)
 	first := n.log.offset + 1 // older entries would have to come from the hung disk
-	quorate = isQuorum(n.conf.GetVoters(), func(id uint64) bool {
-		pr, _ := n.progressOf(id)
-		current, behindLog := pr.Match >= last, pr.State == tracker.StateSnapshot || pr.Next < first
-		if id == n.config.ID || !pr.RecentActive || (!current && !behindLog) {
-			return false
-		}
-		better := to == 0 || (n.isSlow(to) && !n.isSlow(id))
-		if better && current && !n.isPeerInstalling(id) && !slices.Contains(n.triedTransferees, id) {
-			to = id
-		}
-		return true
-	})
-	return to, quorate
+	behindLog := pr.State == tracker.StateSnapshot || pr.Next < first
+	return voter != n.config.ID && pr.RecentActive && (pr.Match >= n.lastAppended() || behindLog)
 }
 
 // stepDown turns a leader into a follower without a leader, in the same term. Raft has no call for

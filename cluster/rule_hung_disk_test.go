@@ -70,6 +70,13 @@ func (s *hangScenario) exchange() {
 	}
 }
 
+// reportHealth turns on the health reports of all nodes.
+func (s *hangScenario) reportHealth() {
+	for _, id := range s.ids() {
+		s.nodes[id].node.config.IgnoreSlowNodes = false
+	}
+}
+
 // write proposes a put at a node, and returns the request's id.
 func (s *hangScenario) write(node uint64) uint64 {
 	s.request++
@@ -304,23 +311,29 @@ func TestADiskHangsDuringATransfer(t *testing.T) {
 }
 
 // A transfer waits for the only fit voter, while the other voters would let the leader resign.
+// That needs a quorum check just after the fit voter's last response, so all phases are tried.
 func TestResigningAnswersAWaitingTransfer(t *testing.T) {
-	s := newHangScenario(t, 5)
-	for _, id := range s.ids() {
-		s.nodes[id].node.config.IgnoreSlowNodes = false
-		s.step(id, Event{Kind: EventDiskReserve, Failed: id != 1 && id != 5})
-	}
-	s.advanceTicks(4 * electionTicks)
-	s.hangs[1] = true
-	s.write(1)
-	s.lost = func(m *raftpb.Message) bool { return m.GetFrom() == 5 && m.GetType() != MsgHealth }
-	s.advanceTicks(hangTicks - 1)
-	s.transferFrom1(100)
-	require.True(t, s.nodes[1].node.transfer.waiting)
+	waited := false
+	for phase := range electionTicks {
+		s := newHangScenario(t, 5)
+		s.reportHealth()
+		for id := uint64(2); id <= 4; id++ {
+			s.step(id, DiskReserveEvent(true))
+		}
+		s.advanceTicks(4*electionTicks + phase)
+		s.hangs[1] = true
+		s.write(1)
+		s.advanceTicks(hangTicks - 3)
+		s.lost = func(m *raftpb.Message) bool { return m.GetFrom() == 5 }
+		s.advanceTicks(2)
+		s.transferFrom1(100)
+		waited = waited || s.nodes[1].node.transfer.waiting
 
-	s.advanceTicks(2 * electionTicks)
-	require.Contains(t, s.replies, uint64(100))
-	require.NotEqual(t, Leader, s.state(1))
+		s.advanceTicks(3 * electionTicks)
+		require.Contains(t, s.replies, uint64(100))
+		require.NotEqual(t, Leader, s.state(1))
+	}
+	require.True(t, waited)
 }
 
 // A membership change enters the log before the writes that are queued, with a later deadline.

@@ -1,7 +1,5 @@
 package cluster
 
-import "go.etcd.io/raft/v3/tracker"
-
 // A slow leader slows every client, so it hands leadership to a voter that would be clearly faster.
 //
 // A leader that its load saturates looks the same, but its successor will be just as slow. The
@@ -131,19 +129,16 @@ func (n *Node) handOverIfSlow(v healthView) {
 	if !n.isLeader() || n.transfer.active || n.transfer.waiting || n.isDiskHung() || self == nil {
 		return
 	}
-	eligible := func(id uint64) bool {
-		pr, _ := n.progressOf(id)
-		return n.canTakeOver(id, pr)
-	}
+	candidates := n.candidates(candidate.isFlawless)
 	for f := range frequencies {
 		t, to := threshold{frequency: f}, uint64(0)
 		s, slow := v.slowness(self, t)
 		if slow {
-			to = v.fasterLeader(self, t, eligible)
+			to = bestTransferee(v.fasterLeaders(self, t, candidates)).id
 		}
 		if to == 0 {
 			if s, slow = n.diskBehindQuorum(v, t); slow {
-				to = n.mostCurrentVoter(n.canTakeOver)
+				to = bestTransferee(candidates).id
 			}
 		}
 		if to != 0 && n.admitHandOver(s, f) {
@@ -167,14 +162,6 @@ func (n *Node) admitHandOver(s SlowNode, f frequency) bool {
 		return false
 	}
 	return true
-}
-
-// canTakeOver reports whether a voter with the progress pr keeps up, and is neither slow nor unfit
-// to lead as far as this leader knows.
-func (n *Node) canTakeOver(id uint64, pr tracker.Progress) bool {
-	report := n.peers.peer(id).report
-	return pr.State == tracker.StateReplicate && pr.Match >= n.health.commit && !n.isSlow(id) &&
-		(report == nil || report.canServe)
 }
 
 // diskBehindQuorum reports whether this leader's syncs take clearly longer than the other voters

@@ -131,20 +131,17 @@ func longer(a, b delayRange) delayRange {
 	return delayRange{max(a.atLeast, b.atLeast), max(a.atMost, b.atMost)}
 }
 
-// fasterLeader returns the fastest of the eligible voters that would lead clearly faster than the
-// leader does, or 0.
-func (v healthView) fasterLeader(leader *memberHealth, t threshold, eligible func(id uint64) bool) (id uint64) {
-	now, best := v.leaderDelay(leader, t.frequency).atLeast, int64(0)
-	for i := range v {
-		m := &v[i]
-		if !m.voter || !t.exceeds(now, v.leaderDelay(m, t.frequency).atMost) || !eligible(m.id) {
-			continue
-		}
-		if worst := v.leaderDelay(m, sometimes).atMost; id == 0 || worst < best {
-			id, best = m.id, worst
+// fasterLeaders returns the candidates that would lead clearly faster than the leader does, with
+// their delays.
+func (v healthView) fasterLeaders(leader *memberHealth, t threshold, candidates []candidate) (faster []candidate) {
+	now := v.leaderDelay(leader, t.frequency).atLeast
+	for _, c := range candidates {
+		if m := v.find(c.id); t.exceeds(now, v.leaderDelay(m, t.frequency).atMost) {
+			c.delayNanos = v.leaderDelay(m, sometimes).atMost
+			faster = append(faster, c)
 		}
 	}
-	return id
+	return faster
 }
 
 // find returns the member with that id, or nil.

@@ -51,7 +51,13 @@ func decide(v healthView) (cause SlowCause, to uint64) {
 	for f := range frequencies {
 		t := threshold{frequency: f}
 		if s, slow := v.slowness(&v[0], t); slow {
-			return s.Cause, v.fasterLeader(&v[0], t, func(uint64) bool { return true })
+			var others []candidate
+			for _, m := range v[1:] {
+				if m.voter {
+					others = append(others, candidate{id: m.id})
+				}
+			}
+			return s.Cause, bestTransferee(v.fasterLeaders(&v[0], t, others)).id
 		}
 	}
 	return 0, 0

@@ -36,7 +36,7 @@ func (n *Node) onTick(now, wall int64) {
 	}
 	// The table of peers comes first, because all rules read it. It must note the active members
 	// before raft's tick, which may clear that record.
-	n.peers.now = n.clock.ticks
+	n.peers.onTick(n.clock.ticks, n.commit)
 	n.noteActiveMembers()
 
 	// Raft may now end this node's leadership or give up a transfer. n.role shows that only after

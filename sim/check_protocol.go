@@ -53,6 +53,7 @@ type nodeState struct {
 	lateness     leaseLateness
 	rounds       readRounds
 	resignation  resignationState
+	transferees  transfereeState
 }
 
 func (c *protocolChecker) init(w *World) {
@@ -132,6 +133,7 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 		resigns = 2*heard > voters
 	}
 	c.checkResignation(p, b, events, e, resigns)
+	c.checkTransferee(p, b, events, e, hungAtTick)
 	c.checkElectionRestriction(p, b, events, e)
 	c.checkTermExchange(p, b, events, e)
 	c.checkLeaderLease(p, b, events, e)

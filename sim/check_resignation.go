@@ -12,8 +12,11 @@ var probeResignation = newProbe("stalled leader resigns", "a leader that committ
 // resign, and for which it must not campaign afterwards. It matches the value in package cluster.
 const patienceElections = 6
 
-// flagCannotForward is a flag of heartbeat responses; see docs/format/message.md.
-const flagCannotForward = 2
+// These are flags of heartbeat responses; see docs/format/message.md.
+const (
+	flagCanCommit     = 1
+	flagCannotForward = 2
+)
 
 // resignationState is what the protocolChecker tracks of a node's stalls. Times are in its ticks.
 type resignationState struct {

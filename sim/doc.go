@@ -84,6 +84,7 @@
 //	slow_nodes         a slow minority is named, and delays no request [slowness]
 //	snapshot           snapshots hold committed state [restore, snapshot]
 //	state_machine      states and replies equal the model's [answer, applied, read, replay, state]
+//	transferee         a leader hands over to the best voter, and retries seldom [transferee]
 //	unanswered         an idle node owes no event, progress, lock or response [etcd, watch]
 //	watch              a watcher gets each change once, in order [watch]
 //

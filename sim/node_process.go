@@ -7,6 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -66,6 +67,7 @@ type process struct {
 	store   *storage.Store
 	replica *replica.Replica
 	node    *cluster.Node // the replica's node, for inspection only
+	raft    engine.Raft   // of the node; only checkers read it
 	machine *kv.Machine
 	role    cluster.Role
 	// lastMarks holds the node's term, vote and log indexes as the trace last reported them.
@@ -305,7 +307,7 @@ func (p *process) halt() {
 	p.endForwardConns()
 	clear(p.links)
 	p.identity, p.formation, p.applicant, p.handshakesDue = nil, nil, nil, false
-	p.replica, p.node, p.store, p.machine, p.watchServer = nil, nil, nil, nil, watchServer{}
+	p.replica, p.node, p.raft, p.store, p.machine, p.watchServer = nil, nil, nil, nil, nil, watchServer{}
 	p.refuseConnections()
 	p.w.observer.observeExit()
 }

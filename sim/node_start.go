@@ -154,6 +154,7 @@ func (p *process) startNode() {
 		return
 	}
 	epoch := config.Epoch
+	config.Engine = raftStarter{p}
 	p.w.jitter.current = p.raftRandom
 	node, err := cluster.New(config, recovered)
 	p.w.jitter.current = nil

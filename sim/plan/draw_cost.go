@@ -9,7 +9,7 @@ import (
 // and a stretch without faults. Most plans let nodes ignore slow ones, which halves the messages.
 func (d *generator) drawCost() {
 	d.p.Node.AvoidSlowNodes = d.fork("avoid slow nodes").Below(6) == 0 || d.p.Profile == "production"
-	if d.p.Idle.For > 0 || d.drawSlowNodePlan() || d.drawDivergence() || d.drawLoadPlan() {
+	if d.p.Idle.For > 0 || d.drawSlowNodePlan() || d.drawDivergence() || d.drawLoadPlan() || d.drawTransfereePlan() {
 		return
 	}
 	d.fork("prices").drawPrices()

@@ -37,17 +37,7 @@ func (d *generator) drawSlowNodePlan() bool {
 	if p.Profile != "standard" || s.Below(16) > 0 {
 		return false
 	}
-	*p = Plan{
-		Version: Version, Seed: p.Seed, Profile: p.Profile, Nodes: pick(s, 3, 3, 3, 5), Liveness: 30 * second,
-		Node: Node{
-			Tick: 50 * milli, ElectionTicks: 10, HeartbeatTicks: 1, RequestTicks: 200, AvoidSlowNodes: true,
-			SnapshotEntries: 1000, TailEntries: 1000, SegmentBytes: 64 << 10, FoundingVersion: FoundingVersionMax,
-			LeaseReads: s.Below(4) == 0,
-		},
-		Network: Network{LatencyMin: 50 * micro, LatencyMax: milli, Ordered: true},
-		Disk:    Disk{SyncMin: 100 * micro, SyncMax: 2 * milli},
-		Clients: Clients{Count: 4, Pipeline: 8, Sessions: true, Attempt: 2 * second, Deadline: 6 * second},
-	}
+	s.startWithDefaults(pick(s, 3, 3, 3, 5))
 	pick(s, s.slowMinority, s.slowMinority, s.slowMinority, s.slowFollowerAndNewLeader, s.slowFollowerAndNewLeader,
 		s.slowLeadersInTurn, s.slowForShort, s.equallySlow, s.saturatedLeader, s.slowDiskAmongOlderNodes,
 		s.fullLeader,
@@ -60,11 +50,34 @@ func (d *generator) drawSlowNodePlan() bool {
 		}
 		p.Operations = append(p.Operations, o)
 	}
+	s.assignOperations()
+	return true
+}
+
+// startWithDefaults replaces the plan by one with a node's default timings, a fast network, and
+// neither faults nor operations.
+func (d *generator) startWithDefaults(nodes int) {
+	p := d.p
+	*p = Plan{
+		Version: Version, Seed: p.Seed, Profile: p.Profile, Nodes: nodes, Liveness: 30 * second,
+		Node: Node{
+			Tick: 50 * milli, ElectionTicks: 10, HeartbeatTicks: 1, RequestTicks: 200, AvoidSlowNodes: true,
+			SnapshotEntries: 1000, TailEntries: 1000, SegmentBytes: 64 << 10, FoundingVersion: FoundingVersionMax,
+			LeaseReads: d.Below(4) == 0,
+		},
+		Network: Network{LatencyMin: 50 * micro, LatencyMax: milli, Ordered: true},
+		Disk:    Disk{SyncMin: 100 * micro, SyncMax: 2 * milli},
+		Clients: Clients{Count: 4, Pipeline: 8, Sessions: true, Attempt: 2 * second, Deadline: 6 * second},
+	}
+}
+
+// assignOperations sorts the operations by time, numbers them, and draws their clients.
+func (d *generator) assignOperations() {
+	p := d.p
 	slices.SortStableFunc(p.Operations, func(a, b Operation) int { return cmp.Compare(a.At, b.At) })
 	for i := range p.Operations {
-		p.Operations[i].Client, p.Operations[i].Number = 1+s.Below(p.Clients.Count), i+1
+		p.Operations[i].Client, p.Operations[i].Number = 1+d.Below(p.Clients.Count), i+1
 	}
-	return true
 }
 
 // addSlowFault adds the fault f for a time and a node, and extends the plan to its end.

@@ -22,7 +22,7 @@ func NewTransferLeaderCommand() *cobra.Command {
 		Use:   "transfer-leader [NODE]",
 		Short: "Transfer leadership to another node",
 		Args:  cli.Args(0, 1),
-		Long: `Transfer leadership to the node with the id NODE, or without it to the most up-to-date voter.
+		Long: `Transfer leadership to the node with the id NODE, or without it to the voter that is best able to lead.
 
 Two flags are meant for hooks that run before a node stops. With --if-leader the command does
 nothing unless the node at the first --endpoint is the leader. --linger keeps the command running,
