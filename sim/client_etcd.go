@@ -98,7 +98,8 @@ func (c *etcdClient) send(ctx context.Context, p *process, k *etcdCall) {
 	k.ctx, k.cancel = context.WithCancel(ctx)
 	w.emit(trace.Event{Kind: trace.Invoke, Client: c.traceID, What: k.method, Numbers: numbers{k.number}})
 	w.afterFunc(p.clientLatency(c.random), func() {
-		if !p.up || p.shutdown != nil || w.network.cut[0][p.number] > 0 {
+		lost := w.network.cut[0][p.number] > 0 || w.network.exceedsMTU(0, p.number, k.requestBytes())
+		if !p.up || p.shutdown != nil || lost {
 			k.end(errConnectionLost)
 			return
 		}

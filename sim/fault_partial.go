@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -33,11 +34,33 @@ func (n *network) dropsAppend(from, to uint64, bytes int) bool {
 	return n.exceedsMTU(from, to, bytes) || n.hasPartialFault(from, plan.CutAppend)
 }
 
-// exceedsMTU reports whether an MTU fault drops that many bytes between two processes.
+// exceedsMTU reports whether an MTU fault drops that many bytes between two processes. Number 0
+// stands for the clients.
 func (n *network) exceedsMTU(from, to uint64, bytes int) bool {
+	betweenPeers := from != 0 && to != 0
 	return slices.ContainsFunc(n.partial, func(f partialFault) bool {
-		return f.Do == plan.MTU && (f.node == from || f.node == to) && bytes > f.Bytes
+		hitsLink := (f.node == from || f.node == to) && (betweenPeers || f.WithClients)
+		return f.Do == plan.MTU && hitsLink && bytes > f.Bytes
 	})
+}
+
+// payloadBytes returns the size of the keys and values that a get or a range has read.
+func (a *answer) payloadBytes() int {
+	bytes := len(a.item.Value)
+	if a.list != nil {
+		for _, item := range a.list.Items {
+			bytes += len(item.Key) + len(item.Value)
+		}
+	}
+	return bytes
+}
+
+// changeBytes returns the size of the keys and values in a batch of a watch.
+func changeBytes(b *watch.Batch) (bytes int) {
+	for _, c := range b.Changes {
+		bytes += len(c.Key) + len(c.Value)
+	}
+	return bytes
 }
 
 func (n *network) hasPartialFault(node uint64, kind plan.Kind) bool {

@@ -61,6 +61,16 @@ type etcdCall struct {
 
 func (k *etcdCall) caller() (client int, operation uint64) { return k.client.traceID, k.number }
 
+// requestBytes returns the size of the requests that the handler has not received yet.
+func (k *etcdCall) requestBytes() (bytes int) {
+	for _, q := range k.requests {
+		if m, ok := q.(proto.Message); ok {
+			bytes += proto.Size(m)
+		}
+	}
+	return bytes
+}
+
 // abandon is the client's cancellation of the call. The handler runs to its end.
 func (k *etcdCall) abandon() {
 	k.Disturbed = true
@@ -140,6 +150,11 @@ func (k *etcdCall) SendMsg(sent any) error {
 // deliver decodes a response, and gives it to the client.
 func (k *etcdCall) deliver(sent any) (err error) {
 	response, valueBytes := sent, etcd.ValueBytes(sent)
+	if p := k.server.p; p.w.network.exceedsMTU(p.number, 0, valueBytes) {
+		k.Disturbed = true
+		k.end(errConnectionLost)
+		return context.Canceled
+	}
 	switch r := sent.(type) {
 	case *etcd.Page:
 		response = k.decodePage(r)

@@ -102,7 +102,7 @@ func onRequestArrival(w *World, ev *event) {
 		Numbers: numbers{uint64(r.call.number), uint64(r.attempt)},
 	})
 	switch {
-	case w.network.cut[0][p.number] > 0, w.silent:
+	case w.network.cut[0][p.number] > 0, w.silent, w.network.exceedsMTU(0, p.number, r.command.Size()):
 		return // the attempt times out
 	case !p.up:
 		w.respondForDownNode(p, r, ev.b > 0)
@@ -322,7 +322,7 @@ type response struct {
 
 // respond sends an answer to a client.
 func (w *World) respond(p *process, r *request, a answer) {
-	if w.network.cut[p.number][0] > 0 {
+	if w.network.cut[p.number][0] > 0 || w.network.exceedsMTU(p.number, 0, a.payloadBytes()) {
 		return
 	}
 	w.after(w.network.latency(p.number, 0), onAnswer, 0, 0, &response{r, a})

@@ -218,13 +218,13 @@ func (s *watchStream) send(b *watch.Batch) {
 	}
 }
 
-// transmit sends a batch of changes to the watcher over the network, in order. A cut link breaks
-// the stream.
+// transmit sends a batch of changes to the watcher over the network, in order. A cut link or a
+// wrong MTU breaks the stream.
 func (s *watchStream) transmit(b *watch.Batch) {
 	p, w := s.node, s.node.w
 	first := s.lastArrival == 0
 	s.lastArrival = max(s.lastArrival+1, w.now+p.clientLatency(s.watcher.random))
-	if w.network.cut[p.number][0] > 0 {
+	if w.network.cut[p.number][0] > 0 || w.network.exceedsMTU(p.number, 0, changeBytes(b)) {
 		s.drop()
 		return
 	}

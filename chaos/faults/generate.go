@@ -157,6 +157,8 @@ func (g *generator) setParameters(f *Fault) {
 	case plan.MTU:
 		// The fault must last until the workload writes a large value, and a leader gives up.
 		f.Bytes, f.For = pick(g, 576, packetBytesDefault, packetBytesDefault), g.duration(3*second, 8*second)
+		// A stream of its own leaves the rest of the plan as it is.
+		f.WithClients = plan.NewStream(g.s.Seed, "mtu with clients", uint64(f.At)).Below(2) == 0
 	case plan.Flap, Reset:
 		f.Period = g.duration(100*milli, 800*milli)
 	case plan.Storm:

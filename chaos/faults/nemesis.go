@@ -91,6 +91,7 @@ func (i *Injected) Text() string {
 		{i.Fault.Period > 0, "every " + i.Fault.Period.String()},
 		{i.Fault.BytesPerSecond > 0, fmt.Sprintf("%d B/s", i.Fault.BytesPerSecond)},
 		{i.Fault.Do == plan.MTU, fmt.Sprintf("%d B", i.Fault.packetBytesMax())},
+		{i.Fault.WithClients, "with clients"},
 		{i.Fault.BothWays, "both ways"},
 		{i.Fault.Every > 0, fmt.Sprintf("for %v in every %v", i.Fault.Lasts, i.Fault.Every)},
 		{i.Fault.Do == Rot, i.Fault.Op},

@@ -44,7 +44,11 @@ func networkConditions(f *Fault, slot, n int) network.Weather {
 	case plan.Lose:
 		dropPackets(w, f, slot, n)
 	case plan.MTU:
-		setPeerLinks(w, slot, n, network.Condition{PacketBytesMax: f.packetBytesMax()})
+		c := network.Condition{PacketBytesMax: f.packetBytesMax()}
+		setPeerLinks(w, slot, n, c)
+		if f.WithClients {
+			w.Both(network.Clients, slot, c)
+		}
 	case plan.Slow:
 		setAllLinks(w, slot, n, network.Condition{Delay: time.Duration(f.Latency)})
 	case Jitter:

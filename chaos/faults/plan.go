@@ -176,6 +176,9 @@ func (f *Fault) validate(p *Plan) error {
 	if f.How != "" && f.How != Drop && f.How != Refuse {
 		return fmt.Errorf("how %q: use %s or %s", f.How, Drop, Refuse)
 	}
+	if f.WithClients && f.Do != plan.MTU {
+		return fmt.Errorf("with_clients is only for %s", plan.MTU)
+	}
 	if err := f.validateExtent(p); err != nil {
 		return err
 	}

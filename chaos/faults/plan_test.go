@@ -108,6 +108,7 @@ func TestPlansThatAreWrongSaySo(t *testing.T) {
 		head + "faults:\n- {do: pause, every: 1s, lasts: 1s}\n":     "a longer every",
 		head + "faults:\n- {at: 1s, do: pause, both_ways: true}\n":  "only for lose",
 		head + "faults:\n- {at: 1s, do: lose}\n":                    "ppm",
+		head + "faults:\n- {do: crash, with_clients: true}\n":       "only for mtu",
 		head + "faults:\n- {at: 1s, do: mtu, bytes: -1}\n":          "bytes",
 		head + "faults:\n- {at: 1s, do: partition}\n":               "groups",
 		head + "faults:\n- {at: 1s, do: client-dies}\n":             "a client",
@@ -199,13 +200,24 @@ func TestWhatIsLost(t *testing.T) {
 	require.Len(t, networkConditions(both, 2, 3), 2*3, "to and from two peers and the clients")
 }
 
-func TestAWrongMTUAffectsPeersButNotClients(t *testing.T) {
+func TestAWrongMTUAffectsClientsOnlyIfThePlanSaysSo(t *testing.T) {
 	for bytes, want := range map[int]int{0: 1200, 576: 576} {
 		f := Fault{Fault: plan.Fault{Do: plan.MTU, Bytes: bytes}}
 		c := network.Condition{PacketBytesMax: want}
 		peers := network.Weather{{From: 2, To: 1}: c, {From: 1, To: 2}: c, {From: 2, To: 3}: c, {From: 3, To: 2}: c}
 		require.Equal(t, peers, networkConditions(&f, 2, 3))
+		f.WithClients = true
+		clients := network.Weather{{From: 2, To: network.Clients}: c, {From: network.Clients, To: 2}: c}
+		require.Equal(t, network.Over(peers, clients), networkConditions(&f, 2, 3))
 	}
+}
+
+func TestRandomPlansHaveBothFormsOfAWrongMTU(t *testing.T) {
+	forms := map[bool]bool{}
+	for _, f := range Draw(Shape{Seed: 1, Nodes: 3, For: 120 * second, Kinds: []plan.Kind{plan.MTU}}).Faults {
+		forms[f.WithClients] = true
+	}
+	require.Len(t, forms, 2)
 }
 
 // In a ring each node reaches two neighbours. Of three nodes, only the middle one reaches both

@@ -54,8 +54,10 @@ func TestARunInNetworkNamespaces(t *testing.T) {
 	inParallel(t)
 	partition, lose := fault(plan.Partition, ""), fault(plan.Lose, "")
 	partition.Groups, partition.How, lose.PPM = [][]int{{1}, {2, 3}}, faults.Refuse, 50_000
+	mtu := fault(plan.MTU, plan.Leader)
+	mtu.WithClients = true
 	n := inNamespaces(t, planOf(fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader), partition, lose,
-		fault(faults.Reset, plan.Any), fault(plan.MTU, plan.Leader)))
+		fault(faults.Reset, plan.Any), mtu))
 	err := n.Run()
 	n.skipIfImpossible(t)
 	require.NoError(t, err, n.errs.String())

@@ -13,6 +13,7 @@ func (d *generator) drawProgress(focused bool) {
 	if d.Below(5) == 0 && !focused {
 		f := d.drawPartialFault()
 		f.At, f.For = d.duration(0, p.Safety/2), d.duration(4*election, 16*election)
+		f.WithClients = f.Do == MTU && d.fork("mtu with clients").Below(2) == 0
 		d.addFault(f)
 		if d.Below(2) == 0 { // a leader of three nodes must then stay
 			d.addFault(Fault{At: f.At, For: f.For, Do: Isolate, Node: Follower})

@@ -47,9 +47,9 @@ const (
 	// Narrow [Node, Rate] limits what Node sends to its peers, and separately what it receives from
 	// them. Messages, snapshots and forwarded requests wait in one queue.
 	Narrow Kind = "narrow"
-	// MTU [Node, Bytes, Stays] drops the appends, snapshots and forwarded requests that are larger
-	// than Bytes between Node and its peers, as a wrong setting of its machine does. Heartbeats
-	// pass. With Stays, Bytes is at most 1,024.
+	// MTU [Node, Bytes, WithClients, Stays] drops the appends, snapshots and forwarded requests
+	// that are larger than Bytes between Node and its peers, as a wrong setting of its machine
+	// does. Heartbeats pass. With Stays, Bytes is at most 1,024, and WithClients is not allowed.
 	MTU Kind = "mtu"
 	// CutAppend [Node, Stays] drops the appends, acknowledgements and snapshots that Node sends, as
 	// a firewall does that has forgotten their connections. Heartbeats pass.
@@ -286,6 +286,9 @@ type Fault struct {
 	Period  Duration `yaml:"period,omitempty"`  // the time between repetitions
 	Rate    int      `yaml:"rate,omitempty"`    // in bytes per second
 	Bytes   int      `yaml:"bytes,omitempty"`   // the largest size that passes
+	// WithClients makes an MTU fault also drop the large requests, responses and watch events
+	// between the node and its clients.
+	WithClients bool `yaml:"with_clients,omitempty"`
 	// Op is a disk operation: read, write, sync, create, rename, syncdir, remove, truncate or
 	// preallocate; empty for any except read. CrashAt also accepts OpRecovery and OpPersisted.
 	Op  string `yaml:"op,omitempty"`
@@ -360,6 +363,10 @@ func (f *Fault) validate(p *Plan) error {
 		return cmp.Or(requires(p.Clients.Forward, "a plan whose clients have forward: true"), f.validateTarget(p))
 	case MTU:
 		// The simulator sends a leader with this fault the longest key, so that it must resign.
+		// That key would not arrive if the fault also hit the clients.
+		if f.Stays && f.WithClients {
+			return errors.New("needs either stays or with_clients, not both")
+		}
 		return cmp.Or(requires(f.Bytes > 0 && (f.Bytes <= KeyBytesMax || !f.Stays),
 			fmt.Sprintf("bytes from 1 on, and with stays up to %d", KeyBytesMax)), f.validateTarget(p))
 	case DamageFile:

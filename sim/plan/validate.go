@@ -73,7 +73,7 @@ var kindFields = map[Kind]string{
 	Cancel: "ppm", BreakForward: "ppm", Upgrade: "node", Narrow: "node rate", Starve: "node ppm period",
 	Late: "ppm latency", Downgrade: "node", UserPause: "client nth", UserCrash: "client nth", UserCut: "client nth",
 	OldDirectory: "node part", Rewind: "node", SameID: "node", Twin: "node peer period", DamageFile: "node part",
-	MTU: "node bytes", CutAppend: "node", CutForward: "node",
+	MTU: "node bytes with_clients", CutAppend: "node", CutForward: "node",
 }
 
 // validateUnusedFields rejects a field that the fault's kind ignores, because the plan's author
@@ -87,7 +87,7 @@ func (f *Fault) validateUnusedFields() error {
 		{"node", f.Node != ""}, {"peer", f.Peer != ""}, {"groups", len(f.Groups) > 0}, {"client", f.Client != 0},
 		{"message", f.Message != ""}, {"ppm", f.PPM != 0}, {"latency", f.Latency != 0}, {"period", f.Period != 0},
 		{"op", f.Op != ""}, {"nth", f.Nth != 0}, {"part", f.Part != ""}, {"beyond", f.Beyond}, {"rate", f.Rate != 0},
-		{"bytes", f.Bytes != 0},
+		{"bytes", f.Bytes != 0}, {"with_clients", f.WithClients},
 	} {
 		if given.set && !slices.Contains(takes, given.name) {
 			if len(takes) == 0 {

@@ -92,6 +92,9 @@ func describe(f *plan.Fault) string {
 	if f.Nth != 0 {
 		say("at %s %d from then on", operationName(f.Op), f.Nth)
 	}
+	if f.WithClients {
+		say("with clients")
+	}
 	if f.For != 0 {
 		say("for %v", f.For)
 	}

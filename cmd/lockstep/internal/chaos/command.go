@@ -244,7 +244,8 @@ The groups of faults, and their kinds:
   stop        stop: SIGTERM; rolling: all nodes restart in turn
   partition   partition, isolate, one-way; ring: each node reaches only its neighbours; flap: a node is cut off repeatedly
   loss        lose: packets are lost; needs --network namespaces
-  mtu         mtu: packets above "bytes" (default 1200) are lost between a node and its peers; needs --network namespaces
+  mtu         mtu: packets above "bytes" (default 1200) are lost between a node and its peers, and with "with_clients: true"
+              also between the node and its clients; needs --network namespaces
   slow        slow, jitter: a fixed or random delay, which needs netem in namespaces; bandwidth; clog: links hold all data back
   connection  client-cut: clients can't reach a node; client-dies; reset, half-open, slow-close
   disk        disk-error: writes fail; disk-full; disk-low: free space falls to the node's reserve

@@ -89,6 +89,7 @@ var all = []workload{
 //   - knobs: internal limits are lowered, so small states run the code for large ones.
 //   - silence, partial-fault, holder-faults: Close checks progress under a further fault; see the
 //     files of these names.
+//   - client-mtu: like partial-fault, with a wrong MTU that also drops the clients' packets.
 var conditions = []workload{
 	{name: "slow-steps", percent: 40},
 	{name: "slow-loops", percent: 50},
@@ -98,6 +99,7 @@ var conditions = []workload{
 	{name: "silence", percent: 50},
 	{name: "partial-fault", percent: 40},
 	{name: "holder-faults", percent: 50},
+	{name: "client-mtu", percent: 15},
 }
 
 // Draw returns the names of random workloads for a cluster with or without TLS and an access list.
@@ -256,10 +258,13 @@ func (c *Clients) Close() []string {
 		c.checkSilence(rand.New(rand.NewPCG(c.Seed, 5)))
 	}
 	if c.Has("partial-fault") {
-		c.checkPartialFault(rand.New(rand.NewPCG(c.Seed, 6)))
+		c.checkPartialFault(rand.New(rand.NewPCG(c.Seed, 6)), cutOff, wrongMTU, lostAppends, lostForwards)
 	}
 	if c.Has("holder-faults") {
 		c.checkHolderFaults(rand.New(rand.NewPCG(c.Seed, 7)))
+	}
+	if c.Has("client-mtu") {
+		c.checkPartialFault(rand.New(rand.NewPCG(c.Seed, 8)), clientMTU)
 	}
 	leave()
 	for _, v := range c.changes.verify() {

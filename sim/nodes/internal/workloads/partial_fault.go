@@ -26,16 +26,20 @@ const (
 	// for a resignation, an election, and a change of readiness, of about six each.
 	userTimeout     = 5 * time.Second
 	outageElections = 20
+	// hiddenOutage is added to that if no large write reaches the leader. It then resigns only
+	// after the forwarding connections of a quorum have each timed out twice.
+	hiddenOutage = 3 * userTimeout
 	// lockTTL is the default, with which a holder must keep its lock.
 	lockTTL = 10 * time.Second
 )
 
-// The partial faults. Each affects only the links between one node and its peers.
+// The partial faults. All except clientMTU affect only the links between one node and its peers.
 const (
 	cutOff       = "is cut off from its peers"
 	wrongMTU     = "loses large packets"
 	lostAppends  = "loses its append connections"
 	lostForwards = "loses its forwarding connections"
+	clientMTU    = "loses large packets, also those of its clients"
 )
 
 // The ways in which a Go client knows the cluster.
@@ -55,16 +59,20 @@ type partialFault struct {
 	node   int
 	routes []string // of the Go clients
 	value  string   // that the probes write
+	// hidden is set if the large writes don't reach the leader, which so has nothing to commit.
+	// Keep-alives then wait after those writes, and a holder may lose its lock.
+	hidden bool
 }
 
 func (f partialFault) String() string { return fmt.Sprintf("n%d %s", f.node, f.kind) }
 
-// checkPartialFault gives one node a fault that lasts until the check is over. The other nodes are
-// a healthy quorum, so they must serve. The faulty node must serve or be unready. Go clients, which
-// begin at that node, must be served and keep their locks. A watch there must continue or end.
-func (c *Clients) checkPartialFault(r *rand.Rand) {
+// checkPartialFault gives one node a fault of one of the kinds, until the check is over. The other
+// nodes are a healthy quorum, so they must serve. Go clients, which begin at the faulty node, must
+// be served and keep their locks. Unless the fault hits its clients, that node must serve or be
+// unready, and a watch there must continue or end.
+func (c *Clients) checkPartialFault(r *rand.Rand, kinds ...string) {
 	leader := c.awaitLeader(partialCheck)
-	f := c.drawPartialFault(r, leader)
+	f := c.drawPartialFault(r, leader, kinds)
 
 	var probes []func()
 	for i, route := range f.routes {
@@ -82,17 +90,26 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 	kv := c.open(wayHTTP, Admin)
 	defer kv.Close()
 	for node := 1; node <= len(c.Nodes); node++ {
-		probes = append(probes, func() { c.probeNode(f, kv, node) })
+		if node != f.node || f.kind != clientMTU {
+			probes = append(probes, func() { c.probeNode(f, kv, node) })
+		}
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	probes = append(probes, c.watchAtFaultyNode(ctx, r, f.node, f.kind))
+	if f.kind != clientMTU {
+		probes = append(probes, c.watchAtFaultyNode(ctx, r, f))
+	}
 
 	// The fault begins at any moment between two keep-alives.
 	time.Sleep(time.Duration(r.Int64N(int64(lockTTL / 3))))
 	marked, etcd := time.Now(), c.open(wayEtcd, Admin) // etcd's API never redirects
 	defer etcd.Close()
 	leader = c.markConnections(etcd, leader, marked)
+	missesWrites := f.kind == clientMTU && f.node == leader
+	if missesWrites && c.Config.Server.Writes != "forward" {
+		return // redirected writes never make this leader resign
+	}
+	f.hidden = missesWrites && f.value == largeValue
 	c.injectPartialFault(f, leader, marked)
 	var probing sync.WaitGroup
 	for _, probe := range probes {
@@ -104,8 +121,8 @@ func (c *Clients) checkPartialFault(r *rand.Rand) {
 	c.Network.Unblock()
 }
 
-func (c *Clients) drawPartialFault(r *rand.Rand, leader int) partialFault {
-	f := partialFault{kind: draw(r, cutOff, wrongMTU, lostAppends, lostForwards)}
+func (c *Clients) drawPartialFault(r *rand.Rand, leader int, kinds []string) partialFault {
+	f := partialFault{kind: draw(r, kinds...)}
 	f.node = draw(r, leader, c.followerOf(r, leader))
 	f.routes = []string{draw(r, allAddresses, oneAddress)}
 	// A client can't follow a redirect through a balancer.
@@ -141,13 +158,16 @@ func (c *Clients) markConnections(kv kvClient, leader int, since time.Time) int 
 func (c *Clients) injectPartialFault(f partialFault, leader int, marked time.Time) {
 	c.Logf("partial fault: %v; n%d leads; Go clients have %q; values have %d bytes",
 		f, leader, f.routes, len(f.value))
-	weather := network.Weather{}
+	weather, mtu := network.Weather{}, network.Condition{PacketBytesMax: 1200}
+	if f.kind == clientMTU {
+		weather.Both(network.Clients, f.node, mtu)
+	}
 	for _, l := range c.linksFrom(f.node) {
 		switch {
 		case f.kind == cutOff:
 			weather.Both(l.From, l.To, network.Condition{Cut: true})
-		case f.kind == wrongMTU:
-			weather.Both(l.From, l.To, network.Condition{PacketBytesMax: 1200})
+		case f.kind == wrongMTU, f.kind == clientMTU:
+			weather.Both(l.From, l.To, mtu)
 		case (f.kind == lostAppends && f.node != leader) || (f.kind == lostForwards && f.node == leader):
 			c.Network.Block(l.Back(), marked)
 		default:
@@ -160,14 +180,14 @@ func (c *Clients) injectPartialFault(f partialFault, leader int, marked time.Tim
 // probeHolder verifies that a Go client can write and read a key, and keeps its lock.
 func (c *Clients) probeHolder(f partialFault, route string, g *client.Client, key string, lock recipes.Held) {
 	who := fmt.Sprintf("%v, and a Go client with %s", f, route)
-	served := c.probe(who, func(ctx context.Context) error {
+	served := c.probe(f, who, func(ctx context.Context) error {
 		if _, err := g.Put(ctx, []byte(key), []byte(f.value)); err != nil {
 			return err
 		}
 		_, err := g.Get(ctx, []byte(key))
 		return err
 	})
-	if served && lock.Err() != nil {
+	if served && !f.hidden && lock.Err() != nil {
 		c.failf(partialCheck, "%s has lost its lock: %v", who, lock.Err())
 	}
 }
@@ -180,7 +200,7 @@ func (c *Clients) probeNode(f partialFault, kv kvClient, node int) {
 		who = fmt.Sprintf("%v, reports that it is ready, and", f)
 	}
 	key, value := fmt.Sprint(partialPrefix, "node-", node), largeValue
-	c.probe(who, func(ctx context.Context) error {
+	c.probe(f, who, func(ctx context.Context) error {
 		if node == f.node && !c.Status(node).Ready {
 			return nil
 		}
@@ -196,8 +216,8 @@ func (c *Clients) probeNode(f partialFault, kv kvClient, node int) {
 
 // watchAtFaultyNode opens a watch over HTTP, and one that stays at its node in any outage. It
 // returns a probe that the first one delivers the writes of the other probes, unless it ends.
-func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, node int, fault string) (probe func()) {
-	p := c.connect(&program{caller: Admin})
+func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, f partialFault) (probe func()) {
+	p, node := c.connect(&program{caller: Admin}), f.node
 	context.AfterFunc(ctx, func() { p.Close() })
 	var ended atomic.Bool
 	var delivered atomic.Int64 // when it last had a change
@@ -215,7 +235,7 @@ func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, node int,
 	return func() {
 		kv, began := c.open(wayEtcd, Admin), time.Now()
 		defer kv.Close()
-		c.probe(fmt.Sprintf("n%d %s, and a watch there", node, fault), func(ctx context.Context) error {
+		c.probe(f, fmt.Sprintf("%v, and a watch there", f), func(ctx context.Context) error {
 			if ended.Load() || delivered.Load() > began.Add(time.Second).UnixNano() {
 				return nil
 			}
@@ -228,8 +248,11 @@ func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, node int,
 
 // probe repeats try until it succeeds after lockTTL has passed. It records a violation, and returns
 // false, if the failed attempts and the pauses after them take too long in all.
-func (c *Clients) probe(who string, try func(context.Context) error) bool {
+func (c *Clients) probe(f partialFault, who string, try func(context.Context) error) bool {
 	bound, outage := userTimeout+c.elections(outageElections), time.Duration(0)
+	if f.hidden {
+		bound += hiddenOutage
+	}
 	for end := time.Now().Add(lockTTL); ; {
 		began := time.Now()
 		ctx, cancel := c.call(context.Background())
