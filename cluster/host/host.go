@@ -94,6 +94,7 @@ type Host struct {
 	contradicted chan struct{}
 
 	refusals   *refusalLog
+	readErrors loglimit.Limiter // for logReadError
 	lostPeers  lostPeers
 	registered registrations
 
@@ -228,6 +229,7 @@ func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 	h.queue.inbox.Knobs = knobs.OfProcess().Value()
 	h.watches = newWatchDispatcher(c.Server.WatchersMax)
 	h.metrics = newMetrics(h)
+	h.readErrors.Every = waitingLogEvery
 	h.refusals = &refusalLog{host: h, peers: map[uint64]*loglimit.Limiter{}}
 	h.lostPeers.numbers = map[uint64]bool{}
 	return h

@@ -1,14 +1,18 @@
 package host
 
 import (
+	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
@@ -59,6 +63,21 @@ func TestAFollowerCatchesUpAfterItsSnapshot(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestEachKindOfFailedLogReadIsLoggedOnce(t *testing.T) {
+	t.Parallel()
+	var logs strings.Builder
+	h := &Host{log: slog.New(slog.NewTextHandler(&logs, nil))}
+	h.readErrors.Every = time.Hour
+	for _, err := range []error{nil, storage.ErrCompacted, syscall.EMFILE, syscall.EMFILE, syscall.EIO} {
+		h.logReadError(7, err)
+	}
+	lines := strings.Split(strings.TrimSpace(logs.String()), "\n")
+	require.Len(t, lines, 2)
+	require.Contains(t, lines[0], "too many open files")
+	require.NotContains(t, lines[0], "check this node's disk")
+	require.Contains(t, lines[1], "check this node's disk")
 }
 
 // damageOldSegments overwrites a part of each segment but the newest.
