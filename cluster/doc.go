@@ -54,30 +54,29 @@
 //	rule             trigger                      action                    defers to
 //	---------------  ---------------------------  ------------------------  ---------------------
 //	hung_disk        an append has been pending   the leader transfers, at  any transfer; being
-//	                 for 1.5 s                    most twice, and then      needed for the quorum
-//	                                              steps down
-//	stalled_leader   for 3 s no quorum makes      the leader steps down     being needed for the
-//	                 progress, or a quorum can't                            quorum
-//	                 forward writes
-//	full_disk        free space is below the      the leader transfers      hung_disk; any
-//	                 reserve for 2.5 s                                      transfer; no quorum
-//	                                                                        of others with room
-//	slow_leader      another voter would lead     the leader transfers      hung_disk; any
-//	                 clearly faster                                         transfer; its pause
-//	                                                                        of 30 min;
-//	                                                                        saturated_leader
+//	                 for 1.5 s, or up to 3 s on   most twice, and then      needed for a quorum
+//	                 a slow disk                  steps down                that can serve reads
+//	stalled_leader   for 3 s no quorum makes      the leader steps down,    being needed for the
+//	                 progress, or a quorum can't  and waits twice as long   quorum
+//	                 forward writes               the next time
+//	full_disk        free space is below the      the leader transfers,     hung_disk; any
+//	                 reserve for 2.5 s            and waits longer the      transfer; no quorum
+//	                                              next time                 of others with room
+//	slow_leader      another voter would lead     the leader transfers; no  hung_disk; full_disk;
+//	                 clearly faster               other does for 30 min,    any transfer;
+//	                                              unless that has helped    saturated_leader
 //	---------------  ---------------------------  ------------------------  ---------------------
 //	slow_node        delays are over twice those  all nodes list the node   saturated_leader
 //	                 of the others (health.go)    as slow
 //	saturated_leader a leader under load seems    it sheds the load to see  its last result, for
 //	                 slow                         whether it is still slow  5 min
-//	unfit follower   it can't help to commit or   no leader gives way for   hung_disk and
-//	(peer_signals)   to serve writes              it, or chooses it         requests, if there is
-//	                                                                        no better voter
+//	unfit follower   it can't help to commit, or  a leader ranks it lower   -
+//	(peer_signals)   can't serve writes           as a transferee
 //	campaign         the node is hung or          it does not campaign, or  -
 //	                 installing, has resigned,    lets the others go first
 //	                 is slow or has a full disk
-//	fast_failover    the leader's process exits   followers campaign early  campaign; leader lease
+//	fast_failover    the leader's process exits   followers campaign early  campaign; is off with
+//	                                                                        Config.LeaseReads
 //	silent_leader    no leader is heard for 1 s   the node forgets it       -
 //	readiness        a ReadIndex check takes 1 s  the node is not ready     -
 //	forward_link     that link is down for 3 s    the node is not ready     -
@@ -88,13 +87,16 @@
 //	                 links                                                  quorum
 //	batch_wait       over 1,000 writes a second,  batches wait 2 ms, or     batch_limit
 //	                 or a long round trip         more are in flight
-//	memory           the leader or a quorum is    puts are refused          -
-//	                 near its memory limit
+//	memory           the leader is near its       puts are refused          -
+//	                 limit, or the voters with
+//	                 memory are no quorum
 //	maintenance      8 entries applied in a tick  background work slows     memory
 //	CPU gate         goroutines wait 5 ms for a   calls wait for up to 1 s  keep-alives
 //	(package server) CPU
 //	silent laggard   a follower that catches up   the leader drops the      -
 //	(snapshot_*)     is silent for 30 s           entries kept for it
+//
+// Config.IgnoreSlowNodes turns off full_disk, slow_leader, slow_node and saturated_leader.
 //
 // Only the first four rules end a leadership. So do raft itself, at a later term or when no quorum
 // responds, and a requested transfer, which includes the leader's shutdown and its removal. If
@@ -105,7 +107,7 @@
 //     rule waits.
 //   - Within a tick the table's order holds: a hung disk, then a full disk, then slowness.
 //
-// All transfers without a named target share one choice of a successor; see peer_transferee.go.
+// All transfers without a named target share one choice of a transferee; see peer_transferee.go.
 //
 // # Rejected alternatives
 //

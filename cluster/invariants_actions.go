@@ -185,7 +185,7 @@ func (n *Node) assertMayTransfer(t leaderTransfer) {
 	invariant.Assert(!displaces, "the transfer of request %d does not replace that of request %d", t.id, old.id)
 	invariant.Assert(slices.Contains(n.conf.GetVoters(), t.to), "the transferee %d is a voter", t.to)
 	switch pr, _ := n.progressOf(t.to); {
-	case t.cause != transferSlow:
+	case t.cause != transferByRule:
 		invariant.Assert(!n.isPeerInstalling(t.to), "the transferee %d installs no snapshot", t.to)
 	case n.isDiskHung():
 		last, tried := n.log.lastCached(), n.triedTransferees

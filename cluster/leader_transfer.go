@@ -13,7 +13,7 @@ type leaderTransfer struct {
 	// take over. The field active is then false, and writes continue.
 	waiting  bool
 	cause    transferCause
-	id       uint64 // request id; 0 for transferSlow
+	id       uint64 // request id; 0 for transferByRule
 	to       uint64
 	deadline uint64 // in ticks
 }
@@ -26,7 +26,7 @@ const (
 	// transferRemoval means that this leader was asked to remove itself from the cluster. Only its
 	// successor may propose that removal.
 	transferRemoval
-	transferSlow // a HandOver, for whose result no request waits
+	transferByRule // a HandOver, for whose result no request waits
 )
 
 // onTransfer handles the request with the given id to transfer leadership. The argument to is the
@@ -141,7 +141,7 @@ func (n *Node) settleTransfer() {
 	}
 	t.active, t.waiting = false, false
 	switch t.cause {
-	case transferSlow:
+	case transferByRule:
 		return
 	case transferRemoval: // the request was to remove this leader, which it did not propose
 		r.Reason = ReasonTransferring

@@ -101,7 +101,7 @@ func New(c Config, r Recovered) (*Node, error) {
 	n.applies.term, n.applies.ackedIndex = r.Snapshot.Term, r.Snapshot.Index
 	n.proposals.next = 1
 	n.snapshots.compacted = saved.Index
-	n.peers = peerTable{electionTicks: uint64(c.ElectionTicks)}
+	n.peers = peerTable{electionTicks: uint64(c.ElectionTicks), heartbeatTicks: uint64(c.HeartbeatTicks)}
 	n.peers.update(c.ID).memoryBytes = c.MemoryBytes
 	n.leaderLease.restartHoldOff = c.LeaseReads && r.Restarted
 	n.leaderLease.driftMax = c.LeaseDriftNanos

@@ -18,11 +18,14 @@ const (
 	// flagPresent is always set, so that a follower with no other flag differs from one of an
 	// earlier release, whose state is unknown.
 	flagPresent
+	// flagDiskLow says that the follower's free disk space is below the reserve.
+	flagDiskLow
 )
 
 // addSignals adds this follower's state to its heartbeat response. It can't help to commit while it
 // installs a snapshot, is near its memory limit, has waited for its disk for an election timeout,
-// or has links for appends to no quorum without the leader.
+// or has links for appends to no quorum without the leader, as is always so with two voters. The
+// host reports a link as down only while heartbeats pass, so a complete partition does not count.
 //
 // The links matter if the fault is the same at all nodes. With TLS, a link that a wrong MTU has
 // broken can't connect again. So each resignation would cost a node's links, until no leader could
@@ -46,6 +49,9 @@ func (n *Node) addSignals(m *raftpb.Message) {
 	if n.appendTicks() <= 1 {
 		flags |= flagDiskIdle
 	}
+	if n.diskLow {
+		flags |= flagDiskLow
+	}
 	m.Vote = &flags
 }
 
@@ -60,7 +66,8 @@ func decodeSignals(m *raftpb.Message) peerCondition {
 	set(peerInstalling, m.GetReject())
 	set(peerMemoryLow, m.GetRejectHint() != 0)
 	set(peerCanCommit, flags&flagCanCommit != 0)
-	set(peerUnfit, m.GetRejectHint() != 0 || (flags != 0 && flags&flagCanCommit == 0))
+	set(peerCannotCommit, flags != 0 && flags&flagCanCommit == 0)
+	set(peerCannotServe, m.GetRejectHint() != 0 || flags&flagDiskLow != 0)
 	set(peerCannotForward, flags&flagCannotForward != 0)
 	set(peerDiskIdle, flags&flagDiskIdle != 0)
 	return c

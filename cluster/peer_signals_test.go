@@ -19,7 +19,7 @@ func TestAFollowerSignalsItsLinks(t *testing.T) {
 	n.Step(AppendLinkEvent(1, true))
 	require.Equal(t, peerResponds|peerDiskIdle|peerCanCommit, signalsOf(n), "another leader needs no link to node 1")
 	n.Step(AppendLinkEvent(3, true), ForwardLinkEvent(1, true))
-	require.Equal(t, peerResponds|peerDiskIdle|peerCannotForward|peerUnfit, signalsOf(n))
+	require.Equal(t, peerResponds|peerDiskIdle|peerCannotForward|peerCannotCommit, signalsOf(n))
 }
 
 func TestAFollowerThatMayDropEntriesCannotHelpToCommit(t *testing.T) {
@@ -31,15 +31,15 @@ func TestAFollowerThatMayDropEntriesCannotHelpToCommit(t *testing.T) {
 	require.Equal(t, peerMemoryLow, signalsOf(full)&(peerMemoryLow|peerCanCommit))
 }
 
-func TestAFollowerWithoutFlagsIsNotUnfit(t *testing.T) {
+func TestAFollowerWithoutFlagsHasNoFlaw(t *testing.T) {
 	t.Parallel()
 	require.Equal(t, peerResponds, decodeSignals(&raftpb.Message{}))
 	withoutFlagPresent := &raftpb.Message{Vote: new(uint64(flagDiskIdle))}
-	require.Equal(t, peerResponds|peerDiskIdle|peerUnfit, decodeSignals(withoutFlagPresent))
+	require.Equal(t, peerResponds|peerDiskIdle|peerCannotCommit, decodeSignals(withoutFlagPresent))
 
 	s := newHangScenario(t, 3)
 	s.hangs[2] = true
 	s.write(1)
 	s.advanceTicks(electionTicks)
-	require.Equal(t, peerResponds|peerUnfit, signalsOf(s.nodes[2].node), "with no flag but flagPresent")
+	require.Equal(t, peerResponds|peerCannotCommit, signalsOf(s.nodes[2].node), "with no flag but flagPresent")
 }

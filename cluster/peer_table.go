@@ -6,8 +6,8 @@ import "slices"
 // reports of their own: they ask for a peer's conditions, and count them with isQuorum. Times are
 // in ticks.
 type peerTable struct {
-	electionTicks uint64
-	now           uint64
+	electionTicks, heartbeatTicks uint64
+	now                           uint64
 	// rows has one row for each present or former member that the node has met, itself included.
 	rows []peer
 	// commits holds the commit index at each tick of the last election timeout, oldest first.
@@ -60,7 +60,9 @@ const (
 	peerBackingOff    // a transfer to it has lately failed
 	peerSlow          // see rule_slow_node.go
 	peerCannotForward // see flagCannotForward
-	peerUnfit         // it says that it can't commit or can't serve; no report is not enough
+	peerCannotCommit  // it sends flags, but not flagCanCommit; one slow sync is enough for that
+	peerLate          // it has missed the last two heartbeats, and so may have just died
+	peerCannotServe   // it would refuse puts, or its health report says that it can't serve writes
 	peerBehind        // it lacks entries that were committed an election timeout ago
 	peerSilent        // it has not responded for an election timeout
 
@@ -75,7 +77,7 @@ const (
 	reportIntervals = 4
 	// A transfer that fails holds up writes for an election timeout. The first backoff after it is
 	// as long, and each further one four times longer, at most transferBackoffsMax times: 128 s
-	// with the default timings. A leader with a full disk must not give up altogether.
+	// with the default timings.
 	transferBackoffsMax = 4
 )
 
@@ -166,10 +168,14 @@ func (t *peerTable) conditions(id uint64) (c peerCondition) {
 	p := t.peer(id)
 	if f := p.follower; f != nil {
 		c = f.response
-		if t.now-f.respondedAt >= responseElections*t.electionTicks {
+		age := t.now - f.respondedAt
+		if age >= responseElections*t.electionTicks {
 			c &= peerInstalling
 		}
-		if t.now-f.respondedAt >= t.electionTicks {
+		if age > 2*t.heartbeatTicks {
+			c |= peerLate
+		}
+		if age >= t.electionTicks {
 			c |= peerSilent
 		}
 		if t.now < f.retryAt {
@@ -182,7 +188,7 @@ func (t *peerTable) conditions(id uint64) (c peerCondition) {
 	case p.report.canServe:
 		return c | peerCanServe
 	}
-	return c | peerUnfit
+	return c | peerCannotServe
 }
 
 // has reports whether a peer has any of the conditions c.

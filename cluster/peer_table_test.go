@@ -20,12 +20,13 @@ func TestAQuorumIsMoreThanHalfOfTheVoters(t *testing.T) {
 
 func TestAResponseExpiresExceptForAnInstall(t *testing.T) {
 	t.Parallel()
-	table := peerTable{electionTicks: 10, now: 100}
+	table := peerTable{electionTicks: 10, heartbeatTicks: 2, now: 100}
 	response := peerResponds | peerMemoryLow | peerInstalling
 	table.onResponse(2, response)
 	for age, want := range map[uint64]peerCondition{
-		0: response, 9: response, 10: response | peerSilent, 19: response | peerSilent,
-		20: peerInstalling | peerSilent, 1000: peerInstalling | peerSilent,
+		0: response, 4: response, 5: response | peerLate, 9: response | peerLate,
+		10: response | peerLate | peerSilent, 19: response | peerLate | peerSilent,
+		20: peerInstalling | peerLate | peerSilent, 1000: peerInstalling | peerLate | peerSilent,
 	} {
 		table.now = 100 + age
 		require.Equal(t, want, table.conditions(2), "after %d ticks", age)

@@ -7,9 +7,9 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// Whatever makes a leader give way, it chooses its successor, which raft calls the transferee, in
+// Whatever makes a leader give way, it chooses the next leader, which raft calls the transferee, in
 // the same way: the rule says which voters are eligible, and bestTransferee ranks them. A leader
-// that must go takes a flawed voter as its last choice. One that could stay takes none.
+// that must go takes any flaw as its last choice. One that could stay rules out the serious ones.
 
 // candidate is a voter to which this leader could transfer its leadership.
 type candidate struct {
@@ -64,5 +64,3 @@ func (n *Node) candidates(eligible func(c candidate) bool) (all []candidate) {
 	}
 	return all
 }
-
-func (c candidate) isFlawless() bool { return c.flaws == 0 }

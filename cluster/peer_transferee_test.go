@@ -23,9 +23,11 @@ func TestTheRankingOfTransferees(t *testing.T) {
 		{id: 14, active: true, match: 10, flaws: peerSlow},
 		{id: 13, active: true, match: 10, flaws: peerCannotForward},
 		{id: 12, active: true, match: 10, flaws: peerCannotForward | peerSlow | peerBackingOff},
-		{id: 11, active: true, match: 10, flaws: peerUnfit},
-		{id: 10, active: true, match: 10, flaws: peerBehind},
-		{id: 9, active: true, match: 10, flaws: peerSilent},
+		{id: 11, active: true, match: 10, flaws: peerCannotCommit},
+		{id: 10, active: true, match: 10, flaws: peerLate},
+		{id: 9, active: true, match: 10, flaws: peerCannotServe},
+		{id: 8, active: true, match: 10, flaws: peerBehind},
+		{id: 7, active: true, match: 10, flaws: peerSilent},
 	}
 	for i, want := range ranked {
 		rest := slices.Clone(ranked[i:])
@@ -97,14 +99,50 @@ func TestEveryRuleAcceptsATransfereeThatSendsNoFlags(t *testing.T) {
 	}
 }
 
-func TestOnlyALeaderThatMustGoTakesAnUnfitTransferee(t *testing.T) {
+func TestOnlyALeaderThatMustGoTakesATransfereeWithAFullDisk(t *testing.T) {
 	for reason, want := range map[string][]uint64{"request": {2}, "hung disk": {2}, "full disk": nil} {
 		s := newHangScenario(t, 3)
 		s.reportHealth()
-		s.step(2, AppendLinkEvent(3, true))
-		s.step(3, AppendLinkEvent(2, true))
+		s.step(2, DiskReserveEvent(true))
+		s.step(3, DiskReserveEvent(true))
 		require.Equal(t, want, transfereesOf(s, reasonsToGiveWay[reason]), reason)
 	}
+}
+
+// A full disk lasts, while one slow sync or a link that reconnects also keeps a voter from helping
+// to commit. The nodes send no health reports here.
+func TestAFullDiskIsWorseThanDoubtfulLinks(t *testing.T) {
+	for _, reason := range []string{"request", "hung disk"} {
+		s := newHangScenario(t, 3)
+		s.step(2, DiskReserveEvent(true))
+		s.step(3, AppendLinkEvent(2, true), ForwardLinkEvent(1, true))
+		require.Equal(t, []uint64{3}, transfereesOf(s, reasonsToGiveWay[reason]), reason)
+	}
+}
+
+func TestAVoterThatHasJustDiedIsWorseThanOneWithDoubtfulLinks(t *testing.T) {
+	for phase := range electionTicks {
+		s := newHangScenario(t, 3)
+		s.step(3, ForwardLinkEvent(1, true))
+		s.advanceTicks(electionTicks + phase)
+		s.nodes[2].crashed = true
+		s.advanceTicks(3)
+		s.transferFrom1(100)
+		s.exchange()
+		require.Equal(t, Reply{ID: 100, Outcome: Done, Leader: 3}, s.replies[100])
+	}
+}
+
+func TestOnlyAFullDiskIsWorthATransfereeWithDoubtfulLinks(t *testing.T) {
+	c := newSlowCluster(t)
+	c.drive(2, ForwardLinkEvent(1, true))
+	c.drive(3, AppendLinkEvent(2, true))
+	c.late = only(1, 80*time.Millisecond)
+	c.run(30 * time.Second)
+	require.Equal(t, []uint64{1}, c.leaders)
+	c.drive(1, DiskReserveEvent(true))
+	c.run(4 * time.Second)
+	require.Equal(t, []uint64{1, 2}, c.leaders)
 }
 
 func TestATransferToANamedVoterIgnoresItsFlaws(t *testing.T) {
@@ -116,10 +154,11 @@ func TestATransferToANamedVoterIgnoresItsFlaws(t *testing.T) {
 	require.Equal(t, Reply{ID: 100, Outcome: Done, Leader: 3}, s.replies[100])
 }
 
+// A leader with a full disk tries more often, since it refuses all puts.
 func TestHandOversThatFailBecomeRareButContinue(t *testing.T) {
-	for name, inject := range map[string]func(c *slowCluster){
-		"slow":      func(c *slowCluster) { c.late = only(1, 80*time.Millisecond) },
-		"full disk": func(c *slowCluster) { c.drive(1, DiskReserveEvent(true)) },
+	for gap, inject := range map[time.Duration]func(c *slowCluster){
+		64 * time.Second: func(c *slowCluster) { c.late = only(1, 80*time.Millisecond) },
+		24 * time.Second: func(c *slowCluster) { c.drive(1, DiskReserveEvent(true)) },
 	} {
 		c := newSlowCluster(t)
 		c.run(10 * time.Second)
@@ -127,11 +166,11 @@ func TestHandOversThatFailBecomeRareButContinue(t *testing.T) {
 		inject(c)
 		c.run(5 * time.Minute)
 		before := c.status(1).HandOvers
-		c.run(10 * time.Minute)
-		require.LessOrEqual(t, c.status(1).HandOvers-before, uint64(10), "%s: each voter once in 128 s", name)
+		c.run(10 * gap)
+		require.InDelta(t, 10, c.status(1).HandOvers-before, 1, "one attempt in %v on average", gap)
 
 		c.lostTimeoutNows = 0
-		c.run(150 * time.Second)
-		require.Len(t, c.leaders, 2, name)
+		c.run(2*gap + 15*time.Second)
+		require.Len(t, c.leaders, 2)
 	}
 }

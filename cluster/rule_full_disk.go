@@ -39,8 +39,10 @@ func (n *Node) handOverIfDiskFull() {
 	if w.waitedIntervals++; w.waitedIntervals < wait || n.transfer.active || n.transfer.waiting || n.isDiskHung() {
 		return
 	}
-	hasRoom := func(c candidate) bool { return c.isFlawless() && n.peers.has(c.id, peerCanServe) }
-	to := bestTransferee(n.candidates(hasRoom)).id
+	// This leader refuses all puts, so a voter with doubtful links is worth a try.
+	to := bestTransferee(n.candidates(func(c candidate) bool {
+		return n.peers.has(c.id, peerCanServe) && c.flaws&(peerSlow|peerCannotServe|peerBehind|peerSilent) == 0
+	})).id
 	if to != 0 {
 		*w = fullDiskWait{backoffIntervals: min(2*wait, fullDiskWaitIntervalsMax) - fullDiskWaitIntervalsMin}
 		n.handOver(HandOver{To: to, DiskFull: true})

@@ -129,7 +129,8 @@ func (n *Node) handOverIfSlow(v healthView) {
 	if !n.isLeader() || n.transfer.active || n.transfer.waiting || n.isDiskHung() || self == nil {
 		return
 	}
-	candidates := n.candidates(candidate.isFlawless)
+	// If this leader's own link is slow, all voters may be late.
+	candidates := n.candidates(func(c candidate) bool { return c.flaws&^peerLate == 0 })
 	for f := range frequencies {
 		t, to := threshold{frequency: f}, uint64(0)
 		s, slow := v.slowness(self, t)
@@ -181,5 +182,5 @@ func (n *Node) diskBehindQuorum(v healthView, t threshold) (s SlowNode, slow boo
 // handOver begins a leader transfer for which no request waits.
 func (n *Node) handOver(h HandOver) {
 	n.health.handOvers, n.health.lastHandOver = n.health.handOvers+1, h
-	n.beginTransfer(leaderTransfer{cause: transferSlow, to: h.To})
+	n.beginTransfer(leaderTransfer{cause: transferByRule, to: h.To})
 }

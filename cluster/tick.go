@@ -47,7 +47,7 @@ func (n *Node) onTick(now, wall int64) {
 	n.leaderLease.onTick(n.clock.ticks, n.config.ElectionTicks)
 
 	// Requests expire before they are triaged or retried, so that no work is spent on them. A
-	// transfer that is over ends before the next group, which may begin another.
+	// transfer that is over ends before a rule may begin another.
 	n.expireProposals()
 	n.refuseIfOverloaded()
 	n.timeLinks()
@@ -60,12 +60,14 @@ func (n *Node) onTick(now, wall int64) {
 	n.probeDiskDuringSnapshot()
 	n.assertDiskTested()
 
-	// The rules that end a leadership run in their order of precedence: hung disk, stalled leader,
-	// and within checkHealth, full disk and slow leader.
+	// The first rule that begins a transfer wins: a hung disk, and within checkHealth a full disk,
+	// and then slowness. A stalled leader steps down regardless, before it would try the last two.
 	n.resignIfDiskHangs()
 	n.resignIfStalled()
-	n.forwardLink.onTick(n.role.Leader != 0, n.isForwardLinkDown())
 	n.checkHealth()
+
+	// No other timer depends on these two.
+	n.forwardLink.onTick(n.role.Leader != 0, n.isForwardLinkDown())
 	n.sendReports()
 
 	// The leader's own entries come last. A transferee needs the entire log, so none is proposed

@@ -16,6 +16,7 @@ const patienceElections = 6
 const (
 	flagCanCommit     = 1
 	flagCannotForward = 2
+	flagDiskLow       = 16
 )
 
 // resignationState is what the protocolChecker tracks of a node's stalls. Times are in its ticks.

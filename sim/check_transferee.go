@@ -34,10 +34,10 @@ type transfereeState struct {
 // peerReports is what a peer's health messages have said.
 type peerReports struct {
 	epoch, sent uint64 // of the newest message; the node ignores older ones
-	// unfitNanos is the node's clock at the last report, if that surely counts and says that the
-	// peer can't serve writes. Otherwise it is 0.
-	unfitNanos int64
-	doubtUntil int64 // the node may hold such a report until this tick
+	// reportNanos is the node's clock at the last report, or 0 if that may not count.
+	reportNanos int64
+	canServe    bool  // what that report has said
+	doubtUntil  int64 // until this tick, the node may hold a report that denies it
 }
 
 type followerState struct {
@@ -45,9 +45,19 @@ type followerState struct {
 	responded   bool
 	flaw        string // that its last heartbeat response has signalled
 	tried       bool   // a transfer to it has begun
-	handOvers   int    // the transfers to it that the leader could have omitted
+	handOvers   int    // the transfers to it because the leader was slow
 	handOverAt  int64
 }
+
+// transferCause is why a leader transfers its leadership.
+type transferCause int
+
+const (
+	byRequest transferCause = iota
+	byHungDisk
+	byFullDisk
+	bySlowness
+)
 
 // raftStarter starts etcd's library, and lets the checkers see it.
 type raftStarter struct{ p *process }
@@ -84,11 +94,21 @@ func (c *protocolChecker) checkTransferee(p *process, b *nodeState, events []clu
 	if !begins {
 		return
 	}
+	cause := byRequest
+	switch {
+	case p.node.Queues().Transfers > 0:
+	case p.node.Status().LastHandOver.DiskFull:
+		cause = byFullDisk // an assertion checks the backoff of that rule
+	case hung || p.node.DiskHangs():
+		cause = byHungDisk
+	default:
+		cause = bySlowness
+	}
 	if !named && e.Members == nil {
-		c.checkChoice(p, b, events, to)
+		c.checkChoice(p, b, events, to, cause)
 	}
 	f := t.followers[to]
-	if p.node.Queues().Transfers == 0 && !hung && !p.node.DiskHangs() {
+	if cause == bySlowness {
 		c.checkBackoff(p, to, f.handOvers, b.ticks-f.handOverAt)
 		f.handOvers, f.handOverAt = f.handOvers+1, b.ticks
 	}
@@ -103,9 +123,12 @@ func (c *protocolChecker) recordSignals(p *process, b *nodeState, m *raftpb.Mess
 	if m.GetType() == raftpb.MsgHeartbeatResp && m.GetTerm() == p.role.Term {
 		f := t.followers[from]
 		f.respondedAt, f.responded, f.flaw = b.ticks, true, ""
-		if m.GetVote()&flagCanCommit == 0 {
+		switch flags := m.GetVote(); {
+		case flags&flagDiskLow != 0:
+			f.flaw = "has signalled that its disk is full"
+		case flags != 0 && flags&flagCanCommit == 0:
 			f.flaw = "has signalled that it can't help to commit"
-		} else if m.GetVote()&flagCannotForward != 0 {
+		case flags&flagCannotForward != 0:
 			f.flaw = "has signalled that it can't forward writes"
 		}
 		t.followers[from] = f
@@ -126,11 +149,12 @@ func (c *protocolChecker) recordSignals(p *process, b *nodeState, m *raftpb.Mess
 	if hasReport && !canServe {
 		r.doubtUntil = b.ticks + 5*elections
 	}
-	if hasReport && canServe {
-		r.unfitNanos = 0
-	} else if hasReport && newest && b.ticks-b.leaderSince > elections {
-		// The node ignores a new member's reports for up to an election timeout.
-		r.unfitNanos = b.now
+	if hasReport {
+		r.reportNanos, r.canServe = 0, canServe
+	}
+	// The node ignores a new member's reports for up to an election timeout.
+	if hasReport && newest && b.ticks-b.leaderSince > elections {
+		r.reportNanos = b.now
 	}
 	t.reports[from] = r
 }
@@ -138,39 +162,41 @@ func (c *protocolChecker) recordSignals(p *process, b *nodeState, m *raftpb.Mess
 // checkChoice verifies that a leader chooses no voter that it knows to be unfit, cut off or far
 // behind while it knows of one without these flaws. It disregards a voter that an event of this
 // step concerns, since the leader may have chosen before that event.
-func (c *protocolChecker) checkChoice(p *process, b *nodeState, events []cluster.Event, to uint64) {
-	t, elections := &b.transferees, int64(c.w.plan.Node.ElectionTicks)
-	flaws, chosenMatch, better := map[uint64]string{}, uint64(0), map[uint64]uint64{}
+func (c *protocolChecker) checkChoice(p *process, b *nodeState, events []cluster.Event, to uint64,
+	cause transferCause) {
+	t, o, status := &b.transferees, &c.w.plan.Node, p.node.Status()
+	flaws, better, matchMin := map[uint64]string{}, uint64(0), t.nextCommit
+	if cause == byHungDisk {
+		matchMin = max(matchMin, c.w.checks.view(p).last())
+	}
 	p.raft.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		concerns := func(e cluster.Event) bool { return e.Peer == id || e.Message.GetFrom() == id }
 		if id == p.id || kind == raft.ProgressTypeLearner || slices.ContainsFunc(events, concerns) {
 			return
 		}
 		f, r := t.followers[id], t.reports[id]
-		keepsUp := pr.State == tracker.StateReplicate && pr.Match >= p.node.Marks().Commit
+		reports := r.reportNanos != 0 && b.now-r.reportNanos < 3*c.w.electionTimeout()
+		responds := f.responded && b.ticks-f.respondedAt <= int64(min(2*o.HeartbeatTicks, o.ElectionTicks-1))
+		keepsUp := pr.State == tracker.StateReplicate && pr.Match >= matchMin && t.markedAt > 0
+		slow := slices.ContainsFunc(status.Slow, func(s cluster.SlowNode) bool { return s.ID == id })
+		eligible := !f.tried && !slow && (reports || cause != byFullDisk)
 		switch {
-		case b.ticks-max(f.respondedAt, b.leaderSince+1) >= elections:
+		case b.ticks-max(f.respondedAt, b.leaderSince+1) >= int64(o.ElectionTicks):
 			flaws[id] = "has not responded for an election timeout"
 		case pr.Match < t.earlierCommit:
 			flaws[id] = "lacks entries that were committed an election timeout ago"
 		case f.flaw != "":
 			flaws[id] = f.flaw
-		case r.unfitNanos != 0 && b.now-r.unfitNanos < 3*c.w.electionTimeout():
+		case reports && !r.canServe:
 			flaws[id] = "has reported that it can't serve writes"
-		case f.responded && b.ticks-f.respondedAt < elections && b.ticks > r.doubtUntil && keepsUp && !f.tried:
-			better[id] = pr.Match
-		}
-		if id == to {
-			chosenMatch = pr.Match
+		case responds && keepsUp && eligible && b.ticks > r.doubtUntil:
+			better = id
 		}
 	})
-	for _, m := range p.members.Members {
-		if match, sound := better[m.ID]; sound && match >= chosenMatch && flaws[to] != "" {
-			c.w.fail("transferee", "n%d chooses n%d as its successor, which %s; it knows that n%d has no such flaw",
-				p.number, c.w.numberOf(to), flaws[to], c.w.numberOf(m.ID))
-		}
-	}
-	if len(flaws) > 0 && flaws[to] == "" {
+	if better != 0 && flaws[to] != "" {
+		c.w.fail("transferee", "n%d chooses n%d as its successor, which %s; it knows that n%d has no such flaw",
+			p.number, c.w.numberOf(to), flaws[to], c.w.numberOf(better))
+	} else if better != 0 && len(flaws) > 0 {
 		c.w.probe(probeFlawedAvoided)
 	}
 }

@@ -5209,7 +5209,7 @@ func (x *Replacement) GetOldInstance() []byte {
 
 type TransferLeaderRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// 0: the leader chooses the most up-to-date voter.
+	// 0: the leader chooses the voter that is best able to lead.
 	Node          uint64 `protobuf:"varint,1,opt,name=node,proto3" json:"node,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -63,6 +63,13 @@ func (d *generator) giveWay(at Duration, mayBeSlow bool) (end Duration) {
 		d.addSlowFault(Fault{Do: DiskHang}, at, 2500*milli, leader)
 		p.Operations = append(p.Operations, Operation{At: at + 50*milli, Do: Put, Key: "k1"})
 	default:
+		if d.Below(2) == 0 { // node 1 gets the longest log
+			p.Operations = append(p.Operations, Operation{At: at - 30*milli, Do: Put, Key: "k1"})
+			for node := 2; node < p.Nodes; node++ {
+				lost := Fault{Do: Lose, Message: "MsgAppResp", PPM: 1_000_000}
+				d.addSlowFault(lost, at-30*milli, 60*milli, Number(node))
+			}
+		}
 		p.Operations = append(p.Operations, Operation{At: at, Do: Transfer})
 		return at + second/2
 	}
