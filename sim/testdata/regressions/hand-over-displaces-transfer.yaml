@@ -1,7 +1,7 @@
 # With the bug hand-over-displaces-transfer of sim/bugs (a leader whose disk hangs starts its own leader transfer, and never answers a waiting request for one)
 # this run fails the check "panic".
 version: 1
-seed: 1
+seed: 2
 profile: standard
 nodes: 5
 safety: 13s
@@ -33,8 +33,8 @@ faults:
   - {at: 4s, for: 8s, do: disk-low, node: "3"}
   - {at: 4s, for: 8s, do: disk-low, node: "4"}
   - {at: 8s, for: 4s, do: disk-hang, node: "1"}
-  - {at: 8.4s, for: 3s, do: pause, node: "5"}
+  - {at: 9.25s, for: 3s, do: pause, node: "5"}
 operations:
   - {at: 3s, client: 1, do: transfer, node: 1, number: 1}
   - {at: 8.01s, client: 1, do: put, key: k1, number: 2}
-  - {at: 9.3s, client: 2, do: transfer, target: leader, number: 3}
+  - {at: 9.45s, client: 2, do: transfer, target: leader, number: 3}

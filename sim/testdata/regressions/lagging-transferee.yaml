@@ -4,7 +4,7 @@ version: 1
 seed: 10
 profile: standard
 nodes: 3
-safety: 8.079s
+safety: 7.079s
 liveness: 60s
 node:
   tick: 50ms
@@ -29,12 +29,12 @@ clients:
   attempt: 2s
   deadline: 6s
 faults:
-  - {at: 6.051s, for: 2.13s, do: lose, node: "1", message: MsgAppResp, ppm: 1000000}
-  - {at: 3.862414s, for: 2.812s, do: disk-slow, node: "3", latency: 300ms}
+  - {at: 5.051s, for: 2.13s, do: lose, node: "1", message: MsgAppResp, ppm: 1000000}
+  - {at: 2.862414s, for: 2.812s, do: disk-slow, node: "3", latency: 300ms}
 operations:
-  - {at: 2s, client: 4, do: transfer, node: 3, number: 1}
-  - {at: 3.762414s, client: 1, do: put, key: k1, number: 3}
-  - {at: 4.112414s, client: 4, do: put, key: k2, number: 5}
-  - {at: 5.612414s, client: 2, do: put, key: k2, number: 11}
-  - {at: 6.112414s, client: 1, do: put, key: k2, number: 13}
-  - {at: 6.362414s, client: 3, do: put, key: k2, number: 14}
+  - {at: 1s, client: 4, do: transfer, node: 3, number: 1}
+  - {at: 2.762414s, client: 1, do: put, key: k1, number: 2}
+  - {at: 3.112414s, client: 4, do: put, key: k1, number: 3}
+  - {at: 4.612414s, client: 2, do: put, key: k1, number: 4}
+  - {at: 5.112414s, client: 1, do: put, key: k1, number: 5}
+  - {at: 5.362414s, client: 3, do: put, key: k1, number: 6}

@@ -1,10 +1,10 @@
 # With the bug silent-transferee of sim/bugs (a leader hands over to a voter that no longer responds to its heartbeats)
 # this run fails the check "transferee".
 version: 1
-seed: 392
+seed: 53
 profile: standard
 nodes: 3
-safety: 1.202s
+safety: 35.021s
 liveness: 60s
 node:
   tick: 50ms
@@ -28,7 +28,7 @@ clients:
   attempt: 2s
   deadline: 6s
 faults:
-  - {at: 700ms, for: 600ms, do: lose, node: "1", message: MsgHeartbeatResp, ppm: 1000000}
+  - {at: 34.498364s, for: 436ms, do: lose, node: "1", message: MsgHeartbeatResp, ppm: 1000000}
 operations:
-  - {at: 1.17s, client: 1, do: put, key: k1, number: 1}
-  - {at: 1.2s, client: 1, do: transfer, number: 2}
+  - {at: 34.918099s, client: 1, do: put, key: k1, number: 60}
+  - {at: 35.018099s, client: 1, do: transfer, number: 61}

@@ -1,10 +1,10 @@
 # With the bug transferee-cannot-forward of sim/bugs (a leader hands over to a voter whose links for forwarded writes are down)
 # this run fails the check "transferee".
 version: 1
-seed: 99
+seed: 18
 profile: standard
 nodes: 3
-safety: 27.98s
+safety: 41.487s
 liveness: 60s
 node:
   tick: 50ms
@@ -29,7 +29,6 @@ clients:
   deadline: 6s
   forward: true
 faults:
-  - {at: 27.921989s, for: 16ms, do: cut-forward, node: "1"}
+  - {at: 41.4839s, for: 500us, do: cut-forward, node: "1"}
 operations:
-  - {at: 22.128622s, client: 1, do: transfer, node: 3, number: 44}
-  - {at: 27.978692s, client: 1, do: transfer, number: 46}
+  - {at: 41.486495s, client: 1, do: transfer, number: 1}

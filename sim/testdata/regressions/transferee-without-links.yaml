@@ -1,33 +1,37 @@
 # With the bug transferee-without-links of sim/bugs (a leader hands over to a voter that has signalled that it has no links to a quorum)
 # this run fails the check "transferee".
 version: 1
-seed: 18
+seed: 67
 profile: standard
-nodes: 3
-safety: 32.738s
+nodes: 5
+safety: 35.481s
 liveness: 60s
 node:
   tick: 50ms
   election_ticks: 10
   heartbeat_ticks: 1
-  request_ticks: 50
-  snapshot_entries: 1000
-  tail_entries: 1000
-  segment_bytes: 65536
+  request_ticks: 200
+  snapshot_entries: 5
+  tail_entries: 1
+  segment_bytes: 1024
+  avoid_slow_nodes: true
+  founding_version: 4
 network:
-  latency_min: 1ms
+  latency_min: 50us
   latency_max: 1ms
   ordered: true
 disk:
-  sync_min: 1ms
-  sync_max: 1ms
+  sync_min: 100us
+  sync_max: 2ms
 clients:
-  count: 1
-  pipeline: 1
+  count: 2
+  pipeline: 8
   sessions: true
   attempt: 2s
   deadline: 6s
+  forward: true
 faults:
-  - {at: 32.733619s, for: 750us, do: cut-append, node: "1"}
+  - {at: 35.364665s, for: 615.495ms, do: cut-append, node: "1"}
 operations:
-  - {at: 32.736s, client: 1, do: transfer, number: 1}
+  - {at: 34.864665s, client: 2, do: transfer, node: 5, number: 57}
+  - {at: 35.48016s, client: 1, do: transfer, number: 58}
