@@ -363,10 +363,22 @@ func (c *promptnessChecker) checkHandOver() {
 		w.probe(probePromptHandOver)
 		return
 	}
-	if most := h.wait + c.extension(&h.promptnessMark); w.now-h.at > most {
+	switch most := h.wait + c.extension(&h.promptnessMark); {
+	case w.now-h.at <= most:
+	case h.from.up && h.from.hasDroppedEntriesOf(h.from.raft.BasicStatus().LeadTransferee):
+		c.calm = false // the transferee waits for a snapshot, because the plan keeps few entries
+	default:
 		w.fail("promptness", "n%d began to transfer its leadership %v ago, and no successor serves yet, "+
 			"though the cluster is calm; it may take %v", h.from.number, plan.Duration(w.now-h.at), plan.Duration(most))
 	}
+}
+
+// hasDroppedEntriesOf reports whether this leader's log no longer has what a peer needs next.
+func (p *process) hasDroppedEntriesOf(peer uint64) bool {
+	s := p.node.Status()
+	return slices.ContainsFunc(s.Peers, func(q cluster.PeerStatus) bool {
+		return q.ID == peer && q.Next < s.FirstIndex
+	})
 }
 
 // checkResponse verifies that a response is in time, and that its outcome is explained. A caller
