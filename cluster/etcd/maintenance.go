@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -94,16 +95,10 @@ func (s maintenanceService) HashKV(ctx context.Context, q *pb.HashKVRequest) (*p
 		return nil, err
 	}
 	m := s.node.Machine()
-	at := m.Revision()
-	switch {
-	case q.Revision > etcdRevision(at):
+	if q.Revision > etcdRevision(m.Revision()) {
 		return nil, rpctypes.ErrGRPCFutureRev
-	case q.Revision == 1:
-		at = 0
-	case q.Revision > 1:
-		at = uint64(q.Revision) - 1
 	}
-	sum, err := s.hash(ctx, at)
+	sum, at, err := s.hashAt(ctx, q.Revision)
 	if err != nil {
 		return nil, err
 	}
@@ -116,12 +111,30 @@ func (s maintenanceService) HashKV(ctx context.Context, q *pb.HashKVRequest) (*p
 
 // Hash returns the hash of all keys at the newest revision.
 func (s maintenanceService) Hash(ctx context.Context, _ *pb.HashRequest) (*pb.HashResponse, error) {
-	at := s.node.Machine().Revision()
-	sum, err := s.hash(ctx, at)
+	sum, at, err := s.hashAt(ctx, 0)
 	if err != nil {
 		return nil, err
 	}
 	return &pb.HashResponse{Header: s.header(at), Hash: sum}, nil
+}
+
+// hashAt returns the hash at etcd's revision asked, or at the newest one if asked is not positive,
+// and the store's number of that revision. A hash of the newest revision must not fail as
+// compacted, so it starts over.
+func (s *service) hashAt(ctx context.Context, asked int64) (sum uint32, at uint64, err error) {
+	if asked > 0 {
+		at = uint64(asked) - 1
+		sum, err = s.hash(ctx, at)
+		return sum, at, err
+	}
+	for range deferTriesMax {
+		at = s.node.Machine().Revision()
+		sum, err = s.hash(ctx, at)
+		if reasonOf(err) != outcome.ReasonCompacted {
+			return sum, at, err
+		}
+	}
+	return 0, 0, rpctypes.ErrGRPCRequestTooManyRequests
 }
 
 // hash returns a CRC of all keys at a revision. It excludes the history, since nodes may hold

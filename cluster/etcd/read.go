@@ -25,7 +25,7 @@ const (
 	// unreservedKeysMax is how many keys a call may read without reserving memory. Kubernetes lists
 	// in pages of 500 keys, which stay below it.
 	unreservedKeysMax = 512
-	// deferTriesMax bounds the attempts to measure a range before its revision is compacted.
+	// deferTriesMax bounds the attempts to measure or hash a range before it is compacted.
 	deferTriesMax = 3
 	// catchUpTimeout bounds how long a serializable read waits for this node to apply the writes
 	// that it has acknowledged.
