@@ -13,6 +13,6 @@ func (n *Node) canLead() bool { return !n.isDiskHung() && !n.isInstalling() && !
 // defersCampaign reports whether this node lets the other voters campaign first, because it is
 // slow or its disk is full. It does so for one election timeout after it has lost its leader.
 func (n *Node) defersCampaign() bool {
-	return (n.isSlow(n.config.ID) || n.yieldsForFullDisk()) && (n.role.Leader != 0 ||
-		n.clock.ticks-n.health.leaderLostAt < uint64(n.config.ElectionTicks))
+	hadLeaderLately := n.role.Leader != 0 || n.clock.ticks-n.health.leaderLostAt < uint64(n.config.ElectionTicks)
+	return hadLeaderLately && (n.isSlow(n.config.ID) || n.yieldsForFullDisk())
 }

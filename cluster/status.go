@@ -204,7 +204,7 @@ func (n *Node) Queues() Queues {
 		Proposals: n.proposals.open + len(n.proposals.queue), Reads: n.reads.count(), Appends: len(n.appends.pending),
 		Tail: len(n.log.entries),
 	}
-	if t := &n.transfer; t.waiting || t.active && t.cause != transferByRule {
+	if t := &n.transfer; t.waiting || (t.active && t.cause != transferByRule) {
 		q.Transfers = 1
 	}
 	return q

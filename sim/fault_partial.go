@@ -35,7 +35,7 @@ func (n *network) dropsAppend(from, to uint64, bytes int) bool {
 }
 
 // exceedsMTU reports whether an MTU fault drops that many bytes between two processes. Number 0
-// stands for the clients.
+// means the clients.
 func (n *network) exceedsMTU(from, to uint64, bytes int) bool {
 	betweenPeers := from != 0 && to != 0
 	return slices.ContainsFunc(n.partial, func(f partialFault) bool {
