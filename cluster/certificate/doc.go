@@ -13,6 +13,7 @@
 // CLUSTER is percent-encoded like a path segment. Peers authenticate each other by this name alone,
 // never by address, so that nodes can move. A certificate may name several nodes, and the holder of
 // its key can then act as any of them. Its DNS names and IP addresses are only for clients.
+// Keyring.LostHosts returns those that clients use and that a reload has dropped.
 //
 // # Guarantees
 //

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -55,6 +56,9 @@ func (e *ExpiredError) Unwrap() error { return e.Err }
 type Keyring struct {
 	settings Settings
 	current  atomic.Pointer[loadedKeys]
+
+	mu        sync.Mutex
+	usedHosts []string // see RecordHost
 }
 
 // loadedKeys is the immutable result of one Load.
@@ -72,13 +76,17 @@ func Open(s Settings) (*Keyring, error) {
 	if err := k.Load(); err != nil {
 		return k, err
 	}
-	// Load accepts a list that revokes the node's own certificate, because the list's other entries
-	// must take effect on a running node.
-	loaded := k.current.Load()
+	return k, k.CheckRevocation()
+}
+
+// CheckRevocation returns a *FileError if the node's own certificate is revoked. Load accepts such
+// a list, because the list's other entries must take effect on a running node.
+func (k *Keyring) CheckRevocation() error {
+	s, loaded := &k.settings, k.current.Load()
 	if err := loaded.revoked.check(loaded.chain); err != nil {
-		return k, &FileError{s.Certificate, fmt.Errorf("%w in %s: give this node a new certificate", err, s.Revocations)}
+		return &FileError{s.Certificate, fmt.Errorf("%w in %s: give this node a new certificate", err, s.Revocations)}
 	}
-	return k, nil
+	return nil
 }
 
 // Load reads the files again. Later handshakes use the new contents, and existing connections are
@@ -241,20 +249,22 @@ func (s *Settings) serverConfig(k *loadedKeys, clients tls.ClientAuthType) *tls.
 // certificate. After the peer has stated its node id, the caller checks the certificate's name with
 // Speaks.
 func (k *Keyring) ForPeers() *tls.Config {
-	return k.reloadingConfig(func(now *loadedKeys) *tls.Config { return now.peers })
+	return k.reloadingConfig(func(*tls.ClientHelloInfo) *tls.Config { return k.current.Load().peers })
 }
 
 // ForClients returns the TLS configuration of a listener for clients.
 func (k *Keyring) ForClients() *tls.Config {
-	return k.reloadingConfig(func(now *loadedKeys) *tls.Config { return now.clients })
+	return k.reloadingConfig(func(hello *tls.ClientHelloInfo) *tls.Config {
+		k.RecordHost(dialledHost(hello))
+		return k.current.Load().clients
+	})
 }
 
 // reloadingConfig returns a TLS server configuration that follows reloads: for each handshake it
-// calls choose with the most recently loaded certificates, and uses the configuration that choose
-// returns.
-func (k *Keyring) reloadingConfig(choose func(*loadedKeys) *tls.Config) *tls.Config {
+// uses the configuration that choose returns.
+func (k *Keyring) reloadingConfig(choose func(*tls.ClientHelloInfo) *tls.Config) *tls.Config {
 	return &tls.Config{MinVersion: k.settings.VersionMin, SessionTicketsDisabled: true,
-		GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) { return choose(k.current.Load()), nil }}
+		GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) { return choose(hello), nil }}
 }
 
 // ToNode returns the TLS configuration for dialling a node, whose certificate must name that node.

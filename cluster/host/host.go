@@ -65,7 +65,7 @@ type Host struct {
 	ownsFS      bool // the Host closes fs; otherwise Serve does
 	listeners   Listeners
 	recorder    Recorder
-	security    security
+	security    *security
 	descriptors descriptorBudget
 	memoryBytes uint64 // the budget for data plus history
 

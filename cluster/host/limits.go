@@ -14,9 +14,12 @@ const (
 	// reloadInterval is how often the certificate and access files are checked. A change takes
 	// effect after one to two intervals.
 	reloadInterval = 2 * time.Second
-	statusInterval = 25 * time.Millisecond
-	drainInterval  = 2 * time.Millisecond
-	traceFlushMax  = time.Second // for exporting the last traces at shutdown
+	// tlsProbeInterval is the pause between test handshakes with the peers. It must exceed
+	// reloadInterval, by which the reloads of two nodes can differ.
+	tlsProbeInterval = 3 * time.Second
+	statusInterval   = 25 * time.Millisecond
+	drainInterval    = 2 * time.Millisecond
+	traceFlushMax    = time.Second // for exporting the last traces at shutdown
 	// closeTimeout is how long a stopping node waits for its goroutines. Only a hanging disk takes
 	// longer.
 	closeTimeout = 10 * time.Second

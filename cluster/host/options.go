@@ -129,7 +129,7 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		Acquaintances: &h.peerDirectory, AdminNames: configuredHostNames(c), Settings: d.Settings,
 		Warnings: config.SecurityWarnings(c), EtcdTxnOperationsMax: c.Server.EtcdTxnOperationsMax,
 		EtcdRegistry: h.metrics.etcd.registry, AllowedHosts: c.Server.AllowedHosts,
-		WatchersMax: c.Server.WatchersMax, Pending: h.queue.unanswered,
+		WatchersMax: c.Server.WatchersMax, Pending: h.queue.unanswered, CertificateWarnings: h.certificateWarnings,
 	}
 }
 

@@ -15,7 +15,8 @@ type fileWatcher struct {
 	load        func() error
 
 	lastSeen, lastLoaded []fileStamp // the files' stamps at the last poll and at the last load
-	failed               atomic.Bool // the last load failed, so older contents are in use
+	// failure is the error of the last load. If it is not nil, older contents are in use.
+	failure atomic.Pointer[error]
 }
 
 // fileStamp identifies a version of a file by its size and modification time.
@@ -48,17 +49,27 @@ func (w *fileWatcher) stamps() []fileStamp {
 
 // poll reloads the files if they have changed and then stayed the same since the previous poll. It
 // requires that because a certificate and its key are not replaced at the same moment. The result
-// `read` is true if poll tried to load the files.
+// `read` is true if poll loaded the files, or failed to for the first time.
+//
+// A failed load is repeated, since a certificate can become valid, or a file readable, without a
+// change of its stamp.
 func (w *fileWatcher) poll() (read bool, err error) {
 	now := w.stamps()
 	stable := slices.Equal(now, w.lastSeen)
 	w.lastSeen = now
-	if !stable || slices.Equal(now, w.lastLoaded) {
+	unchanged := slices.Equal(now, w.lastLoaded)
+	if !stable || (unchanged && w.failure.Load() == nil) {
 		return false, nil
 	}
 	w.lastLoaded = now
-	err = w.load()
-	w.failed.Store(err != nil)
+	if err = w.load(); err == nil {
+		w.failure.Store(nil)
+		return true, nil
+	}
+	w.failure.Store(new(err))
+	if unchanged {
+		return false, nil
+	}
 	return true, err
 }
 
@@ -68,12 +79,16 @@ func (h *Host) runReloader(ctx context.Context) {
 	if len(h.security.watchers) == 0 {
 		return
 	}
+	if h.security.keyring != nil && h.applicant == nil { // an applicant has no peers
+		h.goroutines.Go(func() { h.runTLSProbes(ctx) })
+	}
 	ticker := time.NewTicker(reloadInterval)
 	defer ticker.Stop()
 	var last certExpiryWarning
 	for {
 		if h.security.keyring != nil {
 			h.warnOfExpiry(&last)
+			h.recordAdvertisedHosts()
 		}
 		select {
 		case <-ctx.Done():
@@ -86,6 +101,9 @@ func (h *Host) runReloader(ctx context.Context) {
 				h.log.Error(w.description+" can't be used, what it held before stays in use", "error", err.Error())
 			case read:
 				h.log.Info(w.description + " read again")
+				if w == h.security.tlsFiles {
+					h.onTLSReload()
+				}
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
@@ -18,16 +19,21 @@ type security struct {
 	keyring  *certificate.Keyring // nil: plain text
 	access   *access.List         // nil: every client may do everything
 	watchers []*fileWatcher
+
+	tlsFiles    *fileWatcher           // the keyring's watcher
+	tlsReloaded atomic.Bool            // set by a reload, and cleared by runTLSProbes
+	peerWarning atomic.Pointer[string] // nil unless the last probes found a refusal
 }
 
 // openSecurity reads the configured certificate and access file. Any error is a *ConfigError.
-func openSecurity(c *Config) (s security, err error) {
+func openSecurity(c *Config) (s *security, err error) {
+	s = &security{}
 	w := newFileWatcher("certificate", c.TLS.Certificate, c.TLS.Key, c.TLS.CA, c.TLS.CRL)
 	if s.keyring, err = config.OpenKeyring(c); err != nil {
 		return s, err
 	}
 	if s.keyring != nil {
-		w.load = s.keyring.Load
+		w.load, s.tlsFiles = s.keyring.Load, w
 		s.watchers = append(s.watchers, w)
 	}
 	file := c.Server.AccessFile
@@ -75,7 +81,7 @@ func (s *security) expiry() float64 {
 // reloadFailed reports whether a changed certificate or access file could not be loaded.
 func (s *security) reloadFailed() bool {
 	for _, w := range s.watchers {
-		if w.failed.Load() {
+		if w.failure.Load() != nil {
 			return true
 		}
 	}

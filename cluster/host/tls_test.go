@@ -68,6 +68,7 @@ func TestAClusterSpeaksTLS(t *testing.T) {
 		return gaugeValue(t, m.registry, "lockstep_reload_failed") == 1
 	})
 	require.Contains(t, m.logs.String(), "certificate can't be used, what it held before stays in use")
+	require.Contains(t, m.statusPage(), "The changed TLS files")
 	require.Equal(t, first, expiry())
 
 	issued, err := f.Node("test", m.id, certificatetest.Hosts, 2*time.Hour)
@@ -135,7 +136,7 @@ func TestANodeDoesNotStartWithAnExpiredCertificate(t *testing.T) {
 	require.Equal(t, "tls.certificate", expired.Setting.Field)
 }
 
-// Files are read once they differ and stand still, and not again before they change again.
+// Files are read once they differ and stand still, and again only after a change or a failure.
 func TestWatchedFiles(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "f")
 	write := func(text string) { require.NoError(t, os.WriteFile(file, []byte(text), 0o600)) }
@@ -162,13 +163,24 @@ func TestWatchedFiles(t *testing.T) {
 
 	broken = errors.New("broken")
 	require.NoError(t, os.Remove(file))
-	require.ErrorIs(t, look(3), broken)
+	require.ErrorIs(t, look(2), broken)
 	require.Equal(t, 2, loads)
-	require.True(t, w.failed.Load())
+	require.NotNil(t, w.failure.Load())
+	require.NoError(t, look(1), "the failure is reported once")
 	broken = nil
 	write("c")
 	require.NoError(t, look(2))
-	require.False(t, w.failed.Load())
+	require.Nil(t, w.failure.Load())
+
+	// A certificate that was not valid yet becomes valid without a change of its file.
+	broken = errors.New("not yet valid")
+	write("dd")
+	require.ErrorIs(t, look(2), broken)
+	broken = nil
+	read, err := w.poll()
+	require.NoError(t, err)
+	require.True(t, read)
+	require.Nil(t, w.failure.Load())
 }
 
 func TestANodeWarnsIfTLSAdmitsEveryClient(t *testing.T) {

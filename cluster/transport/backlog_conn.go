@@ -16,6 +16,7 @@ import (
 type backlogConn struct {
 	net.Conn
 	enabled atomic.Bool
+	isProbe bool // the connection was accepted from ProbeTLS; set during the TLS handshake
 
 	mu      sync.Mutex
 	backlog []byte

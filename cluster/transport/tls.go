@@ -2,7 +2,9 @@ package transport
 
 import (
 	"context"
+	"crypto/tls"
 	"net"
+	"slices"
 	"time"
 
 	"google.golang.org/grpc/credentials"
@@ -16,7 +18,13 @@ import (
 func (t *Transport) serverCredentials() credentials.TransportCredentials {
 	c := &acceptingCredentials{TransportCredentials: insecure.NewCredentials(), t: t}
 	if t.keyring != nil {
-		c.TransportCredentials = credentials.NewTLS(t.keyring.ForPeers())
+		config := t.keyring.ForPeers()
+		choose := config.GetConfigForClient
+		config.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+			hello.Conn.(*backlogConn).isProbe = slices.Contains(hello.SupportedProtos, probeProtocol)
+			return choose(hello)
+		}
+		c.TransportCredentials = credentials.NewTLS(config)
 	}
 	return c
 }
@@ -66,6 +74,9 @@ type acceptingCredentials struct {
 func (c *acceptingCredentials) ServerHandshake(raw net.Conn) (net.Conn, credentials.AuthInfo, error) {
 	backlog := &backlogConn{Conn: socket.Wrap(raw)}
 	conn, info, err := c.TransportCredentials.ServerHandshake(backlog)
+	if err != nil && backlog.isProbe {
+		return conn, info, err // the node that probes reports the failure
+	}
 	if err != nil {
 		if _, ok := c.t.badConnLogLimiter.Admit(time.Now(), ""); ok {
 			c.t.log.Warn("no TLS with a process that connected as a peer", "address", raw.RemoteAddr().String(),

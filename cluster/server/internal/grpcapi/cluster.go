@@ -36,7 +36,7 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 		Leases: uint64(m.LeaseCount()), Watchers: uint64(watchers), Engine: engine.Linked().Name}
 	r.UnreadyReason, r.Recovering = s.ExplainUnready(), s.IsRecovering()
 	r.Ready = r.UnreadyReason == ""
-	r.Warnings = slices.Concat(statustext.Warnings(&st, m.DataBytes()), s.LimitWarnings(time.Now()), s.Warnings)
+	r.Warnings = slices.Concat(statustext.Warnings(&st, m.DataBytes()), s.LimitWarnings(time.Now()), s.ConfigWarnings())
 	r.DataVersion, r.HistoryAdvice, r.HistoryComplete = m.Version(), s.HistoryAdvice(), service.IsHistoryComplete(m)
 	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis =
 		uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()

@@ -51,7 +51,7 @@ func (s *Server) readStatus(r *http.Request) statuspage.Reading {
 		Unready: s.ExplainUnready(), Keys: m.Stats().Keys, DataBytes: m.DataBytes(), Leases: m.LeaseCount(),
 		Watches: watches, Pages: s.reachableAdminAddresses(r), Settings: s.Settings, HistoryBytes: m.HistoryBytes(),
 		HistoryAge: time.Duration(m.HistoryMillis()) * time.Millisecond, HistoryAdvice: s.HistoryAdvice(),
-		HistoryComplete: service.IsHistoryComplete(m), ConfigWarnings: s.Warnings, Waiting: s.WaitReason(),
+		HistoryComplete: service.IsHistoryComplete(m), ConfigWarnings: s.ConfigWarnings(), Waiting: s.WaitReason(),
 		EtcdAddresses: etcd, HTTPURL: s.httpURL(r), Still: r.URL.Query().Has("still"),
 		Recovers: s.IsRecovering(), LimitWarnings: s.LimitWarnings(time.Now()),
 	}

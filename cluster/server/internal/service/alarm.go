@@ -107,6 +107,14 @@ func (s *Service) LimitWarnings(now time.Time) (list []string) {
 	return list
 }
 
+// ConfigWarnings returns sentences about the settings and files that an operator should change.
+func (s *Service) ConfigWarnings() []string {
+	if s.CertificateWarnings == nil {
+		return s.Warnings
+	}
+	return slices.Concat(s.CertificateWarnings(), s.Warnings)
+}
+
 // describe returns a sentence that names a limit and, if the node knows it, its largest holder.
 func (s *Service) describe(a *alarm) string {
 	_, limit := a.use()
