@@ -28,6 +28,8 @@ type Status struct {
 	Behind       uint64
 	DataBytesMax int64
 	DiskLow      bool
+	// NoInodes is true while the log can't grow for lack of inodes. Only a driver sets it.
+	NoInodes bool
 	// AppendNanos is how long the oldest write to the log has been waiting for the disk, or 0.
 	// DiskHangs is true if that wait has reached hangElections election timeouts. The node then
 	// does not campaign, and gives up leadership if the other voters form a quorum without it.

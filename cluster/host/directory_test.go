@@ -183,9 +183,9 @@ func TestAWaitingNodeNoticesARepairedFileButNoEmptyDirectory(t *testing.T) {
 }
 
 // requireNoApplication verifies that a node without room offers the leader no successor.
-func (s *served) requireNoApplication(g *group) {
+func (s *served) requireNoApplication(g *group, reason string) {
 	s.t.Helper()
-	s.awaitWaiting("free some space")
+	s.awaitWaiting(reason)
 	hello := applicantHandler{transportHandler{s.current.Load()}}.Hello(0)
 	_, applies := hello.Applicant()
 	require.False(s.t, applies)
@@ -199,7 +199,7 @@ func TestANodeWaitsForRoomAndLogsWhatItDeletes(t *testing.T) {
 	disk.free.Store(1 << 20) // with the old log, two segments: no room for a snapshot
 	m.deps.FS, m.config.Storage.DiskReserve = disk, 3<<20
 	s := m.serve(true)
-	s.requireNoApplication(g)
+	s.requireNoApplication(g, "free some space")
 	disk.free.Store(9 << 19) // above the reserve, but not with the successor's log
 	s.awaitReplaced(m.id)
 	require.Regexp(t, `old files were deleted.*replaced/1 bytes=\d+ reason="the successor needs`, m.logs.String())
@@ -217,7 +217,7 @@ func TestReplacementOnASmallVolume(t *testing.T) {
 	for dir := filler; os.Mkdir(dir, 0o700) == nil; dir += "/d" { // use up the inodes
 	}
 	s := m.serve(true)
-	s.requireNoApplication(g)
+	s.requireNoApplication(g, "no free inodes")
 	require.NoError(t, os.RemoveAll(filler))
 	s.awaitReplaced(m.id)
 	require.FileExists(t, filepath.Join(m.dir, "replaced/1/IDENTITY"))

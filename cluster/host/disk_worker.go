@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path"
 	"sync"
@@ -11,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/lib/inodes"
 )
 
 // diskWorker does the log's background work on its own goroutine, so that no write waits for it: it
@@ -24,6 +26,7 @@ type diskWorker struct {
 	// prepareFailed is set while the next log segment can't be preallocated. Appends then do not
 	// trigger a retry; the worker's periodic timer does.
 	prepareFailed atomic.Bool
+	noInodes      atomic.Bool // the last preallocation failed for lack of inodes
 
 	mu     sync.Mutex
 	policy replica.DiskPolicy
@@ -99,6 +102,7 @@ func (d *diskWorker) prepare() error {
 	if d.store.Err() != nil {
 		return fmt.Errorf("preparing a log segment: %w", err)
 	}
+	d.noInodes.Store(errors.Is(err, inodes.ErrUsedUp))
 	if failed := err != nil; d.prepareFailed.Swap(failed) != failed && failed {
 		d.host.log.Warn("the next log segment can't be prepared: this is tried again every second",
 			"error", err.Error())
@@ -121,6 +125,9 @@ func (d *diskWorker) checkFreeSpace() {
 	low := d.policy.Low()
 	d.mu.Unlock()
 	switch {
+	case low && !before && d.noInodes.Load():
+		h.log.Error("the disk has no free inodes: puts are refused until it has, deletes are not",
+			"dir", h.config.DataDir, "advice", inodes.Advice)
 	case low && !before:
 		h.log.Error("free disk is below the reserve: puts are refused until there is room, deletes are not",
 			"dir", h.config.DataDir, "reserve-bytes", int64(h.config.Storage.DiskReserve))

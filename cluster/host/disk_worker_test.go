@@ -2,7 +2,9 @@ package host
 
 import (
 	"fmt"
+	"os"
 	"path"
+	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -14,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/statustext"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -233,4 +236,31 @@ func TestAnIdleNodeNearItsReserveKeepsItsSnapshot(t *testing.T) {
 	// The log takes at least two segments of this, even after the node has removed its spare ones.
 	fs.SetCapacity(store.Stats().SnapshotBytes + 4<<20)
 	require.ErrorIs(t, store.MakeRoom(size), storage.ErrNoRoom)
+}
+
+// A node whose volume has free bytes but no inodes says so, and takes puts again once it has some.
+func TestUsedUpInodesAreNamed(t *testing.T) {
+	g := newGroup(t, 1, func(c *Config) { c.Storage.SegmentBytes = 1 << 20 })
+	m := g.members[0]
+	require.NoError(t, os.MkdirAll(m.dir, 0o700))
+	mountTmpfs(t, m.dir, "size=64m,nr_inodes=100")
+	g.start().leader()
+	eventually(t, "the next segment is prepared", m.host.store.Prepared)
+	filler := filepath.Join(m.dir, "filler")
+	for dir := filler; os.Mkdir(dir, 0o700) == nil; dir += "/d" {
+	}
+	for m.host.store.Stats().Segments == 1 { // until the prepared segment is in use
+		m.mustPut("k", strings.Repeat("v", 100_000))
+	}
+	eventually(t, "the status names inodes", func() bool {
+		s := m.host.Status()
+		return strings.Contains(fmt.Sprint(statustext.Warnings(&s, 0)), "no free inodes")
+	})
+	require.Equal(t, cluster.ReasonDiskFull, m.put("k", "v").Reason)
+	require.Contains(t, m.logs.String(), "the disk has no free inodes: puts are refused")
+	require.NotContains(t, m.logs.String(), "below the reserve")
+
+	require.NoError(t, os.RemoveAll(filler))
+	eventually(t, "inodes are free", func() bool { return !m.host.Status().NoInodes && !m.host.Status().DiskLow })
+	m.mustPut("k", "v")
 }

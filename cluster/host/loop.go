@@ -282,6 +282,7 @@ func (l *loop) publishStatus(now int64, tick bool) {
 	}
 	l.host.identity.overrideAddresses(&s.Membership, moved)
 	s.Overloaded = s.Overloaded || l.host.transport.Overloaded(byID.Role.Leader)
+	s.NoInodes = l.host.disk.noInodes.Load()
 	s.Contradictions = append(s.Contradictions, *l.host.identity.contradictions.Load()...)
 	l.host.record.Store(l.replica.Node().Record())
 	l.host.logContradictions(l.host.status.Swap(&s).Contradictions, s.Contradictions)

@@ -41,7 +41,8 @@ func (l *memberLog) update(log *slog.Logger, handOvers *prometheus.CounterVec, s
 	l.shedsLoad = s.ShedsLoad
 	if h := s.LastHandOver; s.HandOvers > l.handOvers && h.DiskFull {
 		handOvers.WithLabelValues("disk_full").Add(float64(s.HandOvers - l.handOvers))
-		log.Warn("handing leadership over because this node's disk is full", "to", cluster.NodeNumber(h.To))
+		log.Warn("handing leadership over because this node's disk is full", "to", cluster.NodeNumber(h.To),
+			"no-inodes", s.NoInodes)
 	} else if s.HandOvers > l.handOvers {
 		handOvers.WithLabelValues(statustext.Cause(h.Slow.Cause)).Add(float64(s.HandOvers - l.handOvers))
 		log.Warn("handing leadership over because this node is slow",

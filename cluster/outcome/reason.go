@@ -26,7 +26,8 @@ const (
 	ReasonOverloaded
 	// The data has reached `kv.data-bytes-max`. Delete keys, or give the nodes more memory.
 	ReasonDataFull
-	// The free disk space is below `storage.disk-reserve`. Enlarge the disk, or delete keys and run
+	// The free disk space is below `storage.disk-reserve`, or the disk has no free inodes;
+	// `lockstep status` shows which. Enlarge the disk, or delete keys and run
 	// `lockstep kv compact`.
 	ReasonDiskFull
 	// The request is malformed. The error states what to correct.

@@ -7,6 +7,7 @@ import (
 	"syscall"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
 // ErrClosed is returned when a Store is used after Close.
@@ -82,6 +83,10 @@ func (e *FailedError) Unwrap() error { return e.Err }
 // diskFullMessage formats the error for a full disk, with advice. It suits both a running store and
 // a directory that is being created.
 func diskFullMessage(op, file string, err error) string {
+	if errors.Is(err, vfs.ErrNoInodes) {
+		return fmt.Sprintf("storage: the disk has no free inodes: %s of %s failed: "+
+			"delete other programs' files, then try again", op, file)
+	}
 	if errno := syscall.Errno(0); errors.As(err, &errno) {
 		err = errno // drop the path, which the message already has
 	}

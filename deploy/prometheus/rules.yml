@@ -236,9 +236,10 @@ groups:
           description: Below the reserve (storage.disk-reserve) writes are refused.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdisknearlyfull
 
-      # A node's free disk space is below `storage.disk-reserve`. While that node leads, the cluster
-      # refuses puts, but serves reads and deletes. The node transfers its leadership if a majority
-      # has room. A leader or follower with no space left exits.
+      # A node's free disk space is below `storage.disk-reserve`, or its disk has no free inodes;
+      # `lockstep status` shows which. While that node leads, the cluster refuses puts, but serves
+      # reads and deletes. The node transfers its leadership if a majority has room. A leader or
+      # follower with no space left exits.
       #
       # Enlarge the volume, or delete other programs' files. **Never delete files in the data
       # directory**, except those in `replaced/` that you no longer need. As a last resort, delete

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/inodes"
 )
 
 // What to check if a link fails while heartbeats pass, and if a leader commits nothing.
@@ -49,7 +50,9 @@ func Warnings(s *cluster.Status, dataBytes int64) (list []string) {
 	if s.Overloaded {
 		list = append(list, Overloaded)
 	}
-	if s.DiskLow {
+	if s.DiskLow && s.NoInodes {
+		list = append(list, "the disk has no free inodes, so puts are refused while the node leads: "+inodes.Advice)
+	} else if s.DiskLow {
 		list = append(list, "the disk is nearly full, so puts are refused while the node leads: free some space")
 	}
 	if limit := float64(s.DataBytesMax); limit > 0 && float64(dataBytes) >= dataWarningShare*limit {

@@ -16,6 +16,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/inodes"
 	"golang.org/x/sys/unix"
 )
 
@@ -29,6 +30,9 @@ const (
 // zeroFillBytes is the size of each write when space can only be reserved by writing zeros.
 const zeroFillBytes = 1 << 20
 
+// ErrNoInodes is the syscall.ENOSPC of a file system that has free bytes, but no free inode.
+var ErrNoInodes = inodes.ErrUsedUp
+
 // OS returns the operating system's file system. It opens files with O_CLOEXEC, and retries for up
 // to 5 seconds while no file descriptor is free. When its MkdirAll returns, the names of all
 // directories in the path are durable.
@@ -40,7 +44,7 @@ type osFS struct{ handles *handles }
 // at is handles.at, with an error that names the operation and the file.
 func (o osFS) at(op, name string, call func(dir int, rest string) error) error {
 	if err := o.handles.at(name, call); err != nil {
-		return &fs.PathError{Op: op, Path: name, Err: err}
+		return &fs.PathError{Op: op, Path: name, Err: inodes.Explain(filepath.Dir(name), err)}
 	}
 	return nil
 }

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/inodes"
 )
 
 const (
@@ -129,7 +130,7 @@ func createPart(name string, mode fs.FileMode) (*os.File, error) {
 	}
 	f, err := os.OpenFile(dir+prefix+rand.Text()[:10]+partSuffix, os.O_RDWR|os.O_CREATE|os.O_EXCL, mode)
 	if err != nil {
-		return nil, &fs.PathError{Op: "create", Path: name, Err: errors.Unwrap(err)}
+		return nil, &fs.PathError{Op: "create", Path: name, Err: inodes.Explain(dir+".", errors.Unwrap(err))}
 	}
 	lock(f)
 	return f, nil

@@ -38,8 +38,8 @@ func (c clusterService) Backup(q *kvpb.BackupRequest, stream grpc.ServerStreamin
 var backupDetails = map[cluster.Reason]string{
 	cluster.ReasonOverloaded: fmt.Sprintf("a node serves %d backups at a time (no setting raises this limit), "+
 		"and none while it refuses other requests: wait, or use another node", replica.BackupsMax),
-	cluster.ReasonDiskFull: "a backup needs space for a copy of the data, and this node could not write one: " +
-		"see its log, or use another node",
+	cluster.ReasonDiskFull: "a backup needs space and an inode for a copy of the data, and this node could " +
+		"not write one: see its log, or use another node",
 }
 
 // sendBackup streams the raw bytes of a snapshot file that includes the log index, and verifies

@@ -173,6 +173,9 @@ func (s *Service) FailureDetail(f *Failure) string {
 	case outcome.ReasonDataFull:
 		return fmt.Sprintf("it is %d bytes on this node (kv.data-bytes-max)", s.Backend.Status().DataBytesMax)
 	case outcome.ReasonDiskFull:
+		if s.Backend.Status().NoInodes {
+			return "this node's disk has free bytes, but no free inodes"
+		}
 		return fmt.Sprintf("it is %d bytes on this node (storage.disk-reserve)", s.DiskReserveBytes)
 	case outcome.ReasonOverloaded:
 		return fmt.Sprintf("writes arrive faster than the nodes' links or disks carry them, a node is near its "+

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/etcddb"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/inodes"
 )
 
 // restoration is one run of `lockstep restore`.
@@ -133,7 +134,7 @@ func (r restoration) spool(in io.Reader) (*os.File, error) {
 	const hint = "etcd's data is copied to a temporary file first: set TMPDIR to a directory with room, or name a file"
 	f, err := os.CreateTemp("", "lockstep-restore-")
 	if err != nil {
-		return nil, exit.Wrap(exit.Failure, hint, err)
+		return nil, exit.Wrap(exit.Failure, hint, inodes.Explain(os.TempDir(), err))
 	}
 	err = os.Remove(f.Name())
 	for done := int64(0); err == nil; {
