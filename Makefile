@@ -83,9 +83,12 @@ build-raft-core: ## build bin/lockstep-raft-core, which has the experimental eng
 run: build ## build bin/lockstep and run it with ARGS
 	@$(LOCKSTEP) $(ARGS)
 
+# The default image also gets the tags that the nodes of compose.yaml run.
+COMPOSE_TAGS = --tag lockstep:node-1 --tag lockstep:node-2 --tag lockstep:node-3
+
 # IMAGE=name:tag
 image: binary ## build the container image `lockstep`, without pulling a base image
-	docker build --target prebuilt --tag $(IMAGE) .
+	docker build --target prebuilt --tag $(IMAGE) $(if $(filter lockstep lockstep:latest,$(IMAGE)),$(COMPOSE_TAGS)) .
 
 binary: ## build only the contents of that image, into bin/image
 	@mkdir -p bin/image/data bin/image/app/data

@@ -17,10 +17,11 @@
 # them on their pages. These addresses work on this machine. For clients in other containers, change
 # them to names that those can reach.
 
+# Each node has its own tag of the image, so that each can be rebuilt. With one tag for all, Compose
+# would export it three times at once, which can fail.
 x-node: &node
-  image: lockstep
+  build: .
   pull_policy: never # a registry's image of this name is not ours
-  depends_on: [image]
   restart: unless-stopped
   read_only: true
   cap_drop: [ALL]
@@ -39,28 +40,23 @@ x-environment: &environment
     3=lockstep-3:16801,http=127.0.0.1:8083,grpc=127.0.0.1:9083,admin=127.0.0.1:16903
 
 services:
-  # Builds the nodes' image, and runs no container. With `build` in each node, Compose would export
-  # one tag three times at once, which can fail.
-  image:
-    image: lockstep
-    pull_policy: never
-    build: .
-    scale: 0
-
   lockstep-1:
     <<: *node
+    image: lockstep:node-1
     environment: {<<: *environment, LOCKSTEP_NODE: "1"}
     ports: ["127.0.0.1:8081:8081", "127.0.0.1:9081:9081", "127.0.0.1:16901:16901"]
     volumes: ["lockstep-1:/data"]
 
   lockstep-2:
     <<: *node
+    image: lockstep:node-2
     environment: {<<: *environment, LOCKSTEP_NODE: "2"}
     ports: ["127.0.0.1:8082:8081", "127.0.0.1:9082:9081", "127.0.0.1:16902:16901"]
     volumes: ["lockstep-2:/data"]
 
   lockstep-3:
     <<: *node
+    image: lockstep:node-3
     environment: {<<: *environment, LOCKSTEP_NODE: "3"}
     ports: ["127.0.0.1:8083:8081", "127.0.0.1:9083:9081", "127.0.0.1:16903:16901"]
     volumes: ["lockstep-3:/data"]

@@ -22,10 +22,9 @@ const (
 	// composeImages has the services run an image of the test's own, and not take the place of the
 	// user's.
 	composeImages = `services:
-  image: {image: ` + composeImage + `}
-  lockstep-1: {image: ` + composeImage + `}
-  lockstep-2: {image: ` + composeImage + `}
-  lockstep-3: {image: ` + composeImage + `}
+  lockstep-1: {image: "` + composeImage + `:node-1"}
+  lockstep-2: {image: "` + composeImage + `:node-2"}
+  lockstep-3: {image: "` + composeImage + `:node-3"}
 `
 	// composeSettings leave out the monitoring, whose images have to be pulled. The name of the
 	// project is here, as a reader of the documents has it.
@@ -71,10 +70,15 @@ func newComposition(t *testing.T) *composition {
 	writeFile(t, c.dir, "compose.yaml", document(t, "compose.yaml"))
 	writeFile(t, c.dir, "images.yaml", composeImages)
 	// The Dockerfile's default target needs the golang image, which would have to be pulled.
-	writeFile(t, c.dir, "build.yaml", fmt.Sprintf("services: {image: {build: {context: %q, target: prebuilt}}}", root(t)))
+	builds, images := "services:\n", composeImage
+	for node := 1; node <= 3; node++ {
+		builds += fmt.Sprintf("  lockstep-%d: {build: {context: %q, target: prebuilt}}\n", node, root(t))
+		images += fmt.Sprintf(" %s:node-%d", composeImage, node)
+	}
+	writeFile(t, c.dir, "build.yaml", builds)
 	writeFile(t, c.dir, ".env", composeSettings)
 	c.run("make -C " + root(t) + " image IMAGE=" + composeImage)
-	t.Cleanup(func() { c.run("docker rmi --force " + composeImage) })
+	t.Cleanup(func() { c.run("docker rmi --force " + images) })
 	t.Cleanup(func() { c.run("docker compose down --volumes") })
 	return c
 }

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"os"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -78,7 +79,27 @@ func TestComposeConfiguresNodes(t *testing.T) {
 	}
 }
 
-// So does the StatefulSet. That the Helm chart is the same is tested in deploy/validate.
+// Compose builds nothing for a service without `build`, and can fail if two services build one tag.
+func TestComposeCanRebuildEachNode(t *testing.T) {
+	var compose struct {
+		Services map[string]struct{ Image, Build string }
+	}
+	readYAML(t, "compose.yaml", &compose)
+	makefile, err := os.ReadFile(root + "Makefile")
+	require.NoError(t, err)
+	builders := map[string]string{} // by tag
+	for name, service := range compose.Services {
+		if service.Build != "" {
+			require.NotContains(t, builders, service.Image)
+			require.Contains(t, string(makefile), "--tag "+service.Image, "`make image` must set the tag")
+			builders[service.Image] = name
+		}
+	}
+	require.ElementsMatch(t, []string{"lockstep-1", "lockstep-2", "lockstep-3"}, slices.Collect(maps.Values(builders)))
+}
+
+// The StatefulSet configures three nodes that agree. That the Helm chart is the same is tested in
+// deploy/validate.
 func TestKubernetesConfiguresNodes(t *testing.T) {
 	var set struct {
 		Spec struct {
