@@ -103,5 +103,9 @@ func (s *Service) ChangeLimits(ctx context.Context, o Origin, change *kvpb.Limit
 		proposed.Leases, proposed.LeaseMillisMin, proposed.ValueBytes = 0, 0, 0
 	}
 	reply, f := s.ExecuteCommand(ctx, o, &kv.Command{Kind: kv.SetLimits, Limits: &proposed}, 0)
+	if f == nil && change.HistorySpareBytes == nil && limits.HistorySpareBytes < before.HistorySpareBytes {
+		s.Logger.Warn("a change of history-bytes or history-time has set history-spare-bytes to 0: " +
+			"the history now ends at that size or age, whichever comes first")
+	}
 	return limitsResponse(reply.Result.Revision, limits), f
 }

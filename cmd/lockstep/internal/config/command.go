@@ -44,7 +44,7 @@ func newPrintCommand() *cobra.Command {
 			if err := write(c.OutOrStdout()); err != nil {
 				return err
 			}
-			for _, warning := range host.SecurityWarnings(&e.Config) {
+			for _, warning := range append(host.SecurityWarnings(&e.Config), e.HistoryWarnings()...) {
 				fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 			}
 			if len(e.Ignored) > 0 {

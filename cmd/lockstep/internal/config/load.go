@@ -98,6 +98,8 @@ type Effective struct {
 	Overridden []string
 	// addresses has the unparsed text of the address settings, by key, for checkSchemes.
 	addresses map[string]string
+	// historyFixedAsWritten is kv.history-fixed before another setting has turned it on.
+	historyFixedAsWritten bool
 }
 
 // Load merges the defaults, the configuration file, the environment and the flags, with later

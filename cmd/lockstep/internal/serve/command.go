@@ -52,7 +52,7 @@ replacement, and needs that command only if the directory may hold the only copy
 			}
 			return runNode(c.Context(), options{
 				Config: e.Config, Settings: e.StatusPageSettings(), ParentFD: parent, Log: log,
-				FromKVStore: e.FromKVStore, Ignored: e.Ignored, Overridden: e.Overridden,
+				FromKVStore: e.FromKVStore, Ignored: e.Ignored, Overridden: e.Overridden, Warnings: e.HistoryWarnings(),
 			})
 		},
 	}

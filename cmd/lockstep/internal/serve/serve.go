@@ -46,6 +46,8 @@ type options struct {
 	FromKVStore bool
 	Ignored     []string
 	Overridden  []string
+	// Warnings about the settings are logged at the start.
+	Warnings []string
 	// ParentFD is the descriptor of a pipe that reaches EOF when the parent process exits, or
 	// noParent.
 	ParentFD int
@@ -60,6 +62,9 @@ func runNode(ctx context.Context, o options) error {
 	log, level, err := newLogger(o.Config.Log, o.Log)
 	if err != nil {
 		return err
+	}
+	for _, warning := range o.Warnings {
+		log.Warn(warning)
 	}
 	if len(o.Ignored) > 0 {
 		log.Warn("these settings of kv-store are ignored", "keys", o.Ignored)
