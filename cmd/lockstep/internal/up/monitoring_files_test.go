@@ -50,6 +50,7 @@ func TestTheScriptForGrafanaSetsWhatItsFilesRead(t *testing.T) {
 		env[name] = value
 	}
 	require.Equal(t, "http://127.0.0.1:7090", env["PROMETHEUS_URL"])
+	require.Equal(t, "false", env["GF_PLUGINS_PREINSTALL_AUTO_UPDATE"])
 	require.FileExists(t, filepath.Join(env["DASHBOARDS_PATH"], "lockstep.json"))
 	require.FileExists(t, env["GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH"])
 
