@@ -114,7 +114,7 @@ type terminalProbe struct {
 }
 
 func (p terminalProbe) run(t *testing.T, c *testcluster.Cluster, wrapper string) {
-	m := startOnTerminal(t, lockShell(t, c, wrapper, "-i", "-b"))
+	m := startOnTerminal(t, lockShell(t, c, wrapper, "-i", "-b"), 0)
 	m.expect("prompt> ")
 	p.talk(m)
 }

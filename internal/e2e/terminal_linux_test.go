@@ -20,8 +20,9 @@ type terminal struct {
 	unread string // what was printed after the last text that was expected
 }
 
-// startOnTerminal starts a command as the leader of a session with a new controlling terminal.
-func startOnTerminal(t *testing.T, c *exec.Cmd) *terminal {
+// startOnTerminal starts a command as the leader of a session with a new controlling terminal. With
+// 0 columns, the terminal reports no size.
+func startOnTerminal(t *testing.T, c *exec.Cmd, columns uint16) *terminal {
 	t.Helper()
 	fd, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_CLOEXEC|unix.O_NONBLOCK, 0)
 	if err != nil {
@@ -29,6 +30,7 @@ func startOnTerminal(t *testing.T, c *exec.Cmd) *terminal {
 	}
 	ours := os.NewFile(uintptr(fd), "terminal")
 	require.NoError(t, unix.IoctlSetPointerInt(fd, unix.TIOCSPTLCK, 0))
+	require.NoError(t, unix.IoctlSetWinsize(fd, unix.TIOCSWINSZ, &unix.Winsize{Col: columns}))
 	number, err := unix.IoctlGetInt(fd, unix.TIOCGPTN)
 	require.NoError(t, err)
 	theirs, err := os.OpenFile(fmt.Sprint("/dev/pts/", number), os.O_RDWR|unix.O_NOCTTY, 0)

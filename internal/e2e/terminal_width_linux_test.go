@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A new pseudo-terminal reports no width, which counts as 80 columns.
 func TestOutputFitsATerminal(t *testing.T) {
 	t.Parallel()
 	for _, line := range []string{"--help", "help exit-codes", "up --help", "sim --seed 3"} {
@@ -21,17 +20,31 @@ func TestOutputFitsATerminal(t *testing.T) {
 		}
 		piped, err := run().CombinedOutput()
 		require.NoError(t, err)
-		screen := startOnTerminal(t, run())
-		require.NoError(t, screen.file.SetReadDeadline(time.Now().Add(waitTimeout)))
-		shown, _ := io.ReadAll(screen.file) // ends with EIO when the command has exited
-		require.Equal(t, strings.Fields(string(piped)), strings.Fields(string(shown)))
-		for row := range strings.SplitSeq(string(shown), "\r\n") {
+		shown := outputOnTerminal(t, run(), 80)
+		require.Equal(t, strings.Fields(string(piped)), strings.Fields(shown))
+		for row := range strings.SplitSeq(shown, "\r\n") {
 			require.True(t, len(row) <= 80 || strings.HasPrefix(row, "  lockstep "), "too wide: %s", row)
 		}
 		for row := range strings.Lines(string(piped)) {
 			if strings.HasPrefix(row, "  lockstep ") {
-				require.Contains(t, string(shown), strings.TrimSpace(row), "a command must stay one line")
+				require.Contains(t, shown, strings.TrimSpace(row), "a command must stay one line")
 			}
 		}
 	}
+}
+
+// A script gets a terminal without a size from `docker exec -t`, and parses the output.
+func TestATerminalWithoutASizeGetsUnbrokenLines(t *testing.T) {
+	t.Parallel()
+	piped, err := exec.Command(binary, "up", "--help").CombinedOutput()
+	require.NoError(t, err)
+	shown := outputOnTerminal(t, exec.Command(binary, "up", "--help"), 0)
+	require.Equal(t, string(piped), strings.ReplaceAll(shown, "\r\n", "\n"))
+}
+
+func outputOnTerminal(t *testing.T, c *exec.Cmd, columns uint16) string {
+	screen := startOnTerminal(t, c, columns)
+	require.NoError(t, screen.file.SetReadDeadline(time.Now().Add(waitTimeout)))
+	shown, _ := io.ReadAll(screen.file) // ends with EIO when the command has exited
+	return string(shown)
 }

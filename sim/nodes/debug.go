@@ -48,7 +48,7 @@ func (c *command) debugSeed(ctx context.Context, p program) error {
 		c.printf("dlv is not installed; go install github.com/go-delve/delve/cmd/dlv@latest installs it\n")
 		return nil
 	}
-	if terminal.Columns(os.Stderr) == 0 {
+	if !terminal.Is(os.Stderr) {
 		return nil
 	}
 	// dlv handles Ctrl-C itself, so ctx must not stop it.

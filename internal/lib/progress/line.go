@@ -2,6 +2,7 @@
 package progress
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -32,9 +33,12 @@ type Line struct {
 	drawn      bool
 }
 
+// defaultColumns is assumed for a terminal that reports no size, such as a serial console.
+const defaultColumns = 80
+
 // NewLine returns a progress line that writes to out.
 func NewLine(out io.Writer) *Line {
-	return &Line{out: out, Terminal: terminal.Columns(out) > 0 && os.Getenv("TERM") != "dumb"}
+	return &Line{out: out, Terminal: terminal.Is(out) && os.Getenv("TERM") != "dumb"}
 }
 
 // Delay suppresses the line for an initial period, so that a quick command shows no progress. The
@@ -68,14 +72,14 @@ func (l *Line) Show(phase, text string) {
 	//
 	// The new width may be reported late, so ESC [ ?7l turns wrapping off. The same write turns it
 	// on again, so that no signal leaves it off.
-	text = truncate(human.Clean(text), terminal.Columns(l.out))
+	text = truncate(human.Clean(text), cmp.Or(terminal.Columns(l.out), defaultColumns))
 	fmt.Fprintf(l.out, "\r\x1b[K\x1b[?7l%s\x1b[?7h\x1b[J\r", text)
 }
 
 // truncate cuts text so that the last of the columns stays empty, since some terminals wrap as soon
-// as it is written. If columns is 0, there is no limit.
+// as it is written.
 func truncate(text string, columns int) string {
-	if columns == 0 || terminal.Width(text) < columns {
+	if terminal.Width(text) < columns {
 		return text
 	}
 	kept := ""

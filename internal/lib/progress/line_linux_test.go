@@ -80,4 +80,6 @@ func TestTheResultAfterTheLineIsWrapped(t *testing.T) {
 	}
 	require.Equal(t, "one two three\r\n", capture(13, print))
 	require.Equal(t, "one two\r\nthree\r\n", capture(12, print))
+	require.Equal(t, "one two three\r\n", capture(0, print))
+	require.Zero(t, terminal.Columns(out), "the width is unknown")
 }

@@ -12,19 +12,22 @@ import (
 	"golang.org/x/term"
 )
 
-// defaultColumns is the width of a terminal that reports none, such as a serial console.
-const defaultColumns = 80
+// Is reports whether stream is a file that is connected to a terminal.
+func Is(stream any) bool {
+	f, ok := stream.(*os.File)
+	return ok && term.IsTerminal(int(f.Fd()))
+}
 
-// Columns returns the current width of the terminal out, or 0 if out is not a terminal.
+// Columns returns the current width of the terminal out. It returns 0 if out is not a terminal, or
+// reports no size. Scripts get such a terminal from `docker exec -t` or `ssh -tt`, and a guessed
+// width would break the lines that they parse.
 func Columns(out io.Writer) int {
-	f, ok := out.(*os.File)
-	if !ok || !term.IsTerminal(int(f.Fd())) {
-		return 0
+	if f, ok := out.(*os.File); ok {
+		if columns, _, err := term.GetSize(int(f.Fd())); err == nil {
+			return columns
+		}
 	}
-	if columns, _, err := term.GetSize(int(f.Fd())); err == nil && columns > 0 {
-		return columns
-	}
-	return defaultColumns
+	return 0
 }
 
 // Width returns an upper bound of the columns that text occupies. It counts two for each character
@@ -72,7 +75,7 @@ func Wrap(text string, columns int) string {
 // NewWriter returns a writer that applies Wrap with the current width of out. It writes each line
 // when its newline arrives. If out is not a terminal, NewWriter returns out itself.
 func NewWriter(out io.Writer) io.Writer {
-	if Columns(out) == 0 {
+	if !Is(out) {
 		return out
 	}
 	return &wrappingWriter{out: out}

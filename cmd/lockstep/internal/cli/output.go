@@ -10,8 +10,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/linequeue"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 )
 
 // WantsJSON reports whether the boolean flag --json is set.
@@ -24,10 +24,7 @@ func WantsJSON(c *cobra.Command) bool {
 func PrintJSON(c *cobra.Command, v any) error { return json.NewEncoder(c.OutOrStdout()).Encode(v) }
 
 // IsTerminal reports whether stream is a file that is connected to a terminal.
-func IsTerminal(stream any) bool {
-	f, ok := stream.(*os.File)
-	return ok && term.IsTerminal(int(f.Fd()))
-}
+func IsTerminal(stream any) bool { return terminal.Is(stream) }
 
 // ProgramName returns the name by which the user invoked this program, quoted for a shell. Printed
 // command lines begin with it, since the program may not be on the PATH.

@@ -143,7 +143,7 @@ func newSupervisor(o options, d directory, p clusterPlan) *supervisor {
 		s.data[n.ID] = &dataState{raftID: n.raftID()}
 	}
 	s.reporter = &textReporter{out: o.Out, restart: !o.NoRestart, command: o.Command, stdout: o.Stdout,
-		terminal: terminal.Columns(o.Stdout) > 0}
+		terminal: terminal.Is(o.Stdout)}
 	if o.JSON {
 		s.reporter = &jsonReporter{out: o.Out}
 	}
