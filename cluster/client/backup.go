@@ -77,6 +77,8 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	var err error
 	n := c.nodeByNumber(number)
 	if !n.verified.Load() || d.again {
+		// The check has a timeout, which must not include the lookup. It reports any failure.
+		_ = n.awaitConnectionUntil(ctx)
 		err = c.verify(ctx, number)
 	}
 	if err == nil {
@@ -98,6 +100,9 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	if a.Reason == policy.ReasonUnreachable && stream != nil && !d.again {
 		d.again = true // the cluster may have been restored
 		return d.run(ctx, address, q)
+	}
+	if a.Reason == policy.ReasonUnreachable {
+		refusal.message = n.withSlowLookup(refusal.message)
 	}
 	if status.Code(err) == codes.DataLoss {
 		a.Reason = policy.ReasonDamaged

@@ -379,6 +379,9 @@ func (c *Client) submitAnswer(ctx context.Context, req *call) {
 		c.giveUp(ctx, req, false)
 		return
 	}
+	if a.Reason == policy.ReasonUnreachable {
+		req.result.message = c.nodeByNumber(d.Node).withSlowLookup(req.result.message)
+	}
 	// An attempt that the end of the call has cut short must not hide why the earlier ones failed.
 	if !isOver || a.Reason != policy.ReasonUnreachable || req.message == "" {
 		req.noteFailure()

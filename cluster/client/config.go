@@ -5,12 +5,12 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"net"
 	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/lib/lookup"
 	"github.com/lockstepdb/lockstep/internal/lib/simhook"
 	"google.golang.org/grpc/resolver"
 )
@@ -20,8 +20,9 @@ type Config struct {
 	// Addresses are the gRPC addresses of 1 to 64 nodes, each as host:port. The port may be omitted
 	// if it is 9081. One reachable node is enough, since it reports the others' addresses. More
 	// addresses let the client start while some nodes are down. The first address is tried first.
-	// Names are resolved again when a connection breaks. An address may also be that of a load
-	// balancer, or a name for all nodes.
+	// Names are resolved again when a connection breaks. A lookup may take 30 s, and the last IP
+	// addresses are tried meanwhile. An address may also be that of a load balancer, or a name for
+	// all nodes.
 	Addresses []string
 	// Resolve, when set, translates an address that the cluster reports (a node's configured gRPC
 	// address) into the address to dial. Use it when the client knows the nodes by other names than
@@ -80,7 +81,7 @@ type Config struct {
 	// than the nodes accept would break the stream for all operations on it.
 	RequestBytesMax int
 
-	lookup    lookupHost    // nil: the system's resolver; tests replace it
+	lookup    lookup.Func   // nil: the system's resolver; tests replace it
 	clock     func() int64  // for leases; nil: the system's clock
 	watchHold time.Duration // 0: watchHoldMax
 	// process is nil except in the simulator: see simulated.go.
@@ -96,9 +97,6 @@ func (c *Config) applyDefaults() {
 	c.MaxInFlight = cmp.Or(c.MaxInFlight, 4096)
 	c.WaitingMax = cmp.Or(c.WaitingMax, 65536)
 	c.RequestBytesMax = cmp.Or(c.RequestBytesMax, 1<<20+64<<10)
-	if c.lookup == nil {
-		c.lookup = net.DefaultResolver.LookupHost
-	}
 	if c.watchHold == 0 {
 		c.watchHold = watchHoldMax
 	}

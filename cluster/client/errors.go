@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/lib/lookup"
 )
 
 // Reason says why a call was refused, or what made its outcome unknown.
@@ -78,6 +79,9 @@ func (e *RefusedError) Error() string {
 	text := describe(e.Operation+" refused, nothing was changed", e.Reason, e.Node, e.Message, e.Attempts, e.Cause)
 	if strings.HasSuffix(e.Message, certificateRemedy) {
 		return text // the node runs, and its address is right
+	}
+	if strings.HasSuffix(e.Message, lookup.Unanswered) {
+		return text + "; " + lookup.Advice
 	}
 	if e.Reason == policy.ReasonOtherCluster && e.Operation != "watch" {
 		return text + "; " + otherClusterAdvice

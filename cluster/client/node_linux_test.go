@@ -16,7 +16,7 @@ import (
 // gRPC silently leaves the option out if the dialer wraps its connection.
 func TestAConnectionHasAUserTimeout(t *testing.T) {
 	l := listen(t)
-	client := &Client{config: Config{lookup: net.DefaultResolver.LookupHost}}
+	client := &Client{}
 	target, options := (&node{client: client, address: l.Addr().String()}).dialTarget()
 	conn, err := grpc.NewClient(target,
 		append(options,

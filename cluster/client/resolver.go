@@ -3,10 +3,10 @@ package client
 import (
 	"context"
 	"net"
-	"net/netip"
 	"slices"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/lookup"
 	"google.golang.org/grpc/resolver"
 )
 
@@ -15,20 +15,17 @@ const (
 	// only while there is no connection. A node that returns under another IP address is found
 	// within this time plus the time to connect.
 	lookupInterval = 500 * time.Millisecond
-	// lookupTimeout bounds one DNS lookup.
-	lookupTimeout = 5 * time.Second
 	// lookupScheme is the scheme of gRPC targets that resolverBuilder resolves.
 	lookupScheme = "lockstep"
 )
-
-// lookupHost returns the IP addresses of a name.
-type lookupHost func(ctx context.Context, host string) ([]string, error)
 
 // resolverBuilder creates the DNS resolvers for gRPC. gRPC's own resolver repeats a lookup only
 // after 30 s. By then a rolling restart can have given every pod a new IP address, and the client
 // would know none of them.
 type resolverBuilder struct {
-	host lookupHost
+	// name is nil for an IP address. Its lookups outlast a channel, and end with lifetime.
+	name     *lookup.Name
+	lifetime context.Context
 	// after is the IP address and port that an earlier channel has dialed last, or nil. The
 	// addresses are then tried from the next one on, so that successive channels reach all nodes.
 	after *string
@@ -45,16 +42,13 @@ func (l resolverBuilder) Build(
 	if err != nil {
 		return nil, err
 	}
-	if host == "" {
-		host = "localhost"
-	}
 	w := &dnsResolver{
-		lookup: l.host, after: l.after, host: host, port: port, cc: cc,
+		resolverBuilder: l, port: port, cc: cc,
 		again: make(chan struct{}, 1), done: make(chan struct{}),
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	w.cancel = cancel
-	if _, err := netip.ParseAddr(host); err == nil {
+	if l.name == nil {
 		close(w.done)
 		w.update([]string{host})
 		return w, nil
@@ -65,14 +59,13 @@ func (l resolverBuilder) Build(
 
 // dnsResolver resolves the name of one node.
 type dnsResolver struct {
-	lookup     lookupHost
-	after      *string // see resolverBuilder
-	host, port string
-	cc         resolver.ClientConn
-	again      chan struct{} // requests a lookup; capacity 1
-	cancel     context.CancelFunc
-	done       chan struct{} // closed when run has returned
-	last       []string      // sorted addresses of the last lookup
+	resolverBuilder
+	port   string
+	cc     resolver.ClientConn
+	again  chan struct{} // requests a lookup; capacity 1
+	cancel context.CancelFunc
+	done   chan struct{} // closed when run has returned
+	last   []string      // sorted addresses of the last lookup
 }
 
 // ResolveNow implements resolver.Resolver. gRPC calls it when a connection has failed.
@@ -110,11 +103,14 @@ func (w *dnsResolver) run(ctx context.Context) {
 	}
 }
 
-// resolve makes one lookup, and reports whether it succeeded.
+// resolve makes one lookup, and reports whether it succeeded. A new channel gets the last
+// addresses meanwhile, if the lookup is slow.
 func (w *dnsResolver) resolve(ctx context.Context) bool {
-	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
-	defer cancel()
-	ips, err := w.lookup(ctx, w.host)
+	l := w.name.Start(w.lifetime)
+	if last := l.Fallback(ctx); last != nil {
+		w.update(last)
+	}
+	ips, err := l.Wait(ctx, lookup.Timeout)
 	if err != nil {
 		w.cc.ReportError(err) // gRPC keeps the previous addresses
 		w.last = nil
@@ -122,6 +118,19 @@ func (w *dnsResolver) resolve(ctx context.Context) bool {
 	}
 	w.update(ips)
 	return true
+}
+
+// withSlowLookup adds to the message of a failed connection that the node's name is still being
+// looked up. If nothing was dialed yet, that is the only cause.
+func (n *node) withSlowLookup(message string) string {
+	slow := n.name.Slow()
+	switch {
+	case slow == nil:
+		return message
+	case n.dialed.Load() == nil || message == "" || message == slow.Error():
+		return slow.Error()
+	}
+	return slow.Error() + "; at the last address: " + message
 }
 
 // update passes the addresses to gRPC if their set has changed. DNS servers rotate the order of

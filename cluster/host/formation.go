@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -40,8 +41,8 @@ func (h *Host) form(ctx context.Context) error {
 			i.mu.Lock()
 			missing := i.formation.Missing()
 			i.mu.Unlock()
-			h.log.Info("waiting for founding nodes", "for", missing,
-				"advice", "start them, and check their addresses in peers and that no firewall blocks them")
+			h.log.Info("waiting for founding nodes", "for", missing, "advice", cmp.Or(h.loopbackWarning,
+				"start them, and check their addresses in peers, the name servers, and that no firewall blocks them"))
 		case <-check.C:
 			check.Reset(drainInterval)
 			i.mu.Lock()

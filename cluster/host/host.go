@@ -14,7 +14,6 @@ import (
 	"go.etcd.io/raft/v3"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/host/internal/config"
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
@@ -68,6 +67,8 @@ type Host struct {
 	security    *security
 	descriptors descriptorBudget
 	memoryBytes uint64 // the budget for data plus history
+
+	loopbackWarning string // empty unless a name has made a listener unreachable
 
 	// applicant is set, and store and identity are nil, while Serve waits for a replacement.
 	applicant *applicant
@@ -168,6 +169,7 @@ func openHost(c Config, d Dependencies, dir *directory, a *applicant) (*Host, er
 	}
 	h := newHost(c, d, listeners)
 	h.security, h.descriptors, h.applicant, h.previous = sec, descriptors, a, dir.last
+	h.loopbackWarning = loopbackWarning(&c, listeners, net.DefaultResolver.LookupHost)
 	if err := h.open(d, dir); err != nil {
 		listeners.close()
 		return nil, err
@@ -277,17 +279,24 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	return err
 }
 
-// listen binds each configured address for which no listener is given.
-func listen(c *Config, given Listeners) (Listeners, error) {
-	l := given
-	for _, s := range []struct {
-		name, address string
-		at            *net.Listener
-	}{
+// listenSetting is the setting of a listen address, and the place of its listener.
+type listenSetting struct {
+	name, address string
+	at            *net.Listener
+}
+
+func (l *Listeners) settings(c *Config) []listenSetting {
+	return []listenSetting{
 		{"http-address", c.HTTPAddress, &l.HTTP}, {"grpc-address", c.GRPCAddress, &l.GRPC},
 		{"peer-address", c.PeerAddress, &l.Peer}, {"admin-address", c.AdminAddress, &l.Admin},
 		{"etcd-address", c.EtcdAddress, &l.Etcd},
-	} {
+	}
+}
+
+// listen binds each configured address for which no listener is given.
+func listen(c *Config, given Listeners) (Listeners, error) {
+	l := given
+	for _, s := range l.settings(c) {
 		if *s.at != nil || s.address == "" {
 			continue
 		}
@@ -409,7 +418,7 @@ func isClosed(c <-chan struct{}) bool {
 func (h *Host) startNode(forming context.Context) error {
 	h.log.Info("listening", "http", h.listeners.HTTP.Addr().String(), "grpc", h.listeners.GRPC.Addr().String(),
 		"peer", h.listeners.Peer.Addr().String())
-	for _, warning := range config.SecurityWarnings(&h.config) {
+	for _, warning := range h.configWarnings() {
 		h.log.Warn(warning)
 	}
 	if e := engine.Linked(); e.Experimental {

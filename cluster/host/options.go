@@ -127,7 +127,7 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		Limits: clusterLimits(c), PendingMax: c.Server.PendingMax, DiskReserveBytes: int64(c.Storage.DiskReserve),
 		MemoryLimit: int64(c.MemoryLimit), AdminAddresses: h.adminAddresses(), EtcdAddresses: h.etcdAddresses(),
 		Acquaintances: &h.peerDirectory, AdminNames: configuredHostNames(c), Settings: d.Settings,
-		Warnings: config.SecurityWarnings(c), EtcdTxnOperationsMax: c.Server.EtcdTxnOperationsMax,
+		Warnings: h.configWarnings(), EtcdTxnOperationsMax: c.Server.EtcdTxnOperationsMax,
 		EtcdRegistry: h.metrics.etcd.registry, AllowedHosts: c.Server.AllowedHosts,
 		WatchersMax: c.Server.WatchersMax, Pending: h.queue.unanswered, CertificateWarnings: h.certificateWarnings,
 	}
@@ -151,6 +151,15 @@ func (h *Host) adminAddresses() map[uint64]string {
 		delete(known, h.config.Node)
 	}
 	return known
+}
+
+// configWarnings returns the warnings about the configuration, for the log and the status.
+func (h *Host) configWarnings() []string {
+	warnings := config.SecurityWarnings(&h.config)
+	if h.loopbackWarning != "" {
+		warnings = append(warnings, h.loopbackWarning)
+	}
+	return warnings
 }
 
 // etcdAddresses returns the nodes' addresses for etcd's clients, as far as this node knows them.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/lib/lookup"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
@@ -38,7 +39,7 @@ type link struct {
 
 	pingTimes pingTimes
 
-	address       string           // where the peer was last reached
+	reached       target           // where the peer was last reached
 	downSince     time.Time        // when the link went down; zero while it is connected
 	endLogLimiter loglimit.Limiter // limits the log lines of logEnd
 }
@@ -147,9 +148,14 @@ func (l *link) runConnection(parent context.Context) (connected bool, err error)
 func (l *link) dialAnyAddress(ctx context.Context) (connection, error) {
 	var all error
 	for _, address := range l.peer.route.addresses() {
-		conn, err := l.peer.t.connect(ctx, l.peer.id, address, l.kind)
+		var conn connection
+		err := l.peer.t.resolveAndDial(ctx, address, func(ctx context.Context, to target) (err error) {
+			if conn, err = l.peer.t.connect(ctx, l.peer.id, to, l.kind); err == nil {
+				l.reached = to
+			}
+			return err
+		})
 		if err == nil {
-			l.address = address
 			l.peer.recordReached(address)
 			return conn, nil
 		}
@@ -165,7 +171,7 @@ func (l *link) dialAnyAddress(ctx context.Context) (connection, error) {
 // shows that the process has exited. A machine that is partitioned or has lost power does not
 // answer at all.
 func (l *link) isConnectionRefused() bool {
-	conn, err := net.DialTimeout("tcp", l.address, livenessProbeTimeout)
+	conn, err := net.DialTimeout("tcp", l.reached.resolved, livenessProbeTimeout)
 	if err == nil {
 		conn.Close()
 	}
@@ -190,14 +196,14 @@ func (l *link) onConnected(conn connection) {
 	l.queue.onConnected(conn.features)
 	l.downSince = time.Time{}
 	l.endLogLimiter.Reset()
-	l.peer.t.log.Debug("peer connected", "peer", l.peer.number, "link", l.kind.String(), "address", l.address,
+	l.peer.t.log.Debug("peer connected", "peer", l.peer.number, "link", l.kind.String(), "address", l.reached.address,
 		"transport", conn.protocol)
 	if l.peer.t.direct && conn.protocol != Direct && l.kind == Bulk {
 		l.peer.t.log.Info("the links to a peer use gRPC: its peer-transport is grpc, "+
 			"it is an earlier release, or a proxy is in between", "peer", l.peer.number)
 	}
 	if _, moved := l.peer.route.moved(); moved && l.kind == Control {
-		l.peer.t.log.Info("peer has moved", "peer", l.peer.number, "address", l.address,
+		l.peer.t.log.Info("peer has moved", "peer", l.peer.number, "address", l.reached.address,
 			"before", l.peer.route.configured)
 	}
 }
@@ -250,6 +256,9 @@ func (l *link) logEnd(connected bool, err error) {
 		}
 	case connected:
 		kind, level = "peer disconnected", slog.LevelWarn
+	case now.Sub(l.downSince) >= peerSilenceMax && lookup.IsServerFailure(err):
+		kind, level = "peer not reachable, and the lookup of its name is slow or fails: check the name servers",
+			slog.LevelWarn
 	case now.Sub(l.downSince) >= peerSilenceMax:
 		kind, level = "peer not reachable: start it, or check its address in the setting peers, here and there",
 			slog.LevelWarn

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"time"
 
 	"golang.org/x/net/http2"
 
@@ -25,13 +26,20 @@ func (t *Transport) ProbeTLS(ctx context.Context, node uint64) (accepted bool, r
 	if p == nil || t.keyring == nil {
 		return false, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
+	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	raw, err := dialSocket(ctx, p.route.addresses()[0], Control)
+	var raw net.Conn
+	err := t.resolveAndDial(ctx, p.route.addresses()[0], func(ctx context.Context, to target) (err error) {
+		ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
+		defer cancel()
+		raw, err = dialSocket(ctx, to, Control)
+		return err
+	})
 	if err != nil {
 		return false, nil
 	}
 	defer raw.Close()
+	defer time.AfterFunc(handshakeTimeout, cancel).Stop()
 	defer context.AfterFunc(ctx, func() { raw.Close() })()
 
 	config := t.keyring.ToNode(cluster.NodeNumber(node))

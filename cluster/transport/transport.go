@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/lookup"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/keepalive"
 
@@ -87,6 +88,8 @@ type Transport struct {
 	moves      Moves             // may be nil
 	links      LinkObserver      // may be nil
 
+	resolve lookup.Func // nil: the system's resolver; tests replace it
+
 	began      time.Time
 	ctx        context.Context // cancelled by Close
 	cancel     context.CancelFunc
@@ -96,6 +99,7 @@ type Transport struct {
 	closed          bool
 	peers           map[uint64]*peer
 	advertised      map[uint64]Place     // the addresses from each peer's Hello
+	names           map[string]*peerName // by address
 	retiredCounters map[uint64]*counters // counters of former peers, so that totals never decrease
 }
 
@@ -109,6 +113,7 @@ func New(o Options) *Transport {
 		snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax, peers: map[uint64]*peer{},
 		advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{}, roundTrips: o.RoundTrips,
 		moves: o.Moves, links: o.Links, inbound: inboundTransfers{conns: map[*inboundConn]*inboundTransfer{}},
+		names: map[string]*peerName{},
 	}
 	t.server = grpc.NewServer(
 		grpc.Creds(t.serverCredentials()),

@@ -7,14 +7,17 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptrace"
 	"net/netip"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/lookup"
 	"github.com/spf13/cobra"
 )
 
@@ -52,6 +55,11 @@ func checkHealth(ctx context.Context, c *host.Config, q healthPath) error {
 			scheme = "https://"
 		}
 	}
+	var resolving atomic.Bool
+	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
+		DNSStart: func(httptrace.DNSStartInfo) { resolving.Store(true) },
+		DNSDone:  func(d httptrace.DNSDoneInfo) { resolving.Store(lookup.IsServerFailure(d.Err)) },
+	})
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, scheme+localDialAddress(address)+string(q), nil)
 	if err != nil {
 		return exit.Wrap(exit.Usage, "http-address is host:port", err)
@@ -59,6 +67,9 @@ func checkHealth(ctx context.Context, c *host.Config, q healthPath) error {
 	// The HTTP transport ignores the proxy settings, because the node is on this machine.
 	client := http.Client{Transport: &http.Transport{TLSClientConfig: secured, DisableKeepAlives: true}}
 	answer, err := client.Do(r)
+	if err != nil && resolving.Load() {
+		return exit.New(exit.Unavailable, lookup.Advice, "lookup %s: %s", r.URL.Hostname(), lookup.Unanswered)
+	}
 	if err != nil {
 		return exit.New(exit.Unavailable, "the node's log has the reason", "no answer from %s: %w",
 			r.URL.Host, unwrapURLError(err))

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"net"
 	"slices"
 	"sort"
 	"strings"
@@ -19,11 +20,14 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/lookup"
 	"github.com/lockstepdb/lockstep/internal/lib/terminal"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/spf13/cobra"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/resolver"
+	"google.golang.org/grpc/resolver/manual"
 	"google.golang.org/grpc/status"
 )
 
@@ -78,6 +82,8 @@ type nodeStatus struct {
 	members []*kvpb.Member
 	// unauthenticated is set if the node responded, but does not know the caller.
 	unauthenticated bool
+	// unresolved is set if the name servers gave no answer for the endpoint.
+	unresolved bool
 	// named is set if the user gave the address, and foreign if it leads to another cluster.
 	named, foreign bool
 }
@@ -197,7 +203,12 @@ func dedupeAndSort(answers []*nodeStatus) []nodeStatus {
 // returns the gRPC addresses of all members that the node knows. security holds the credentials for
 // the connection.
 func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (members []string) {
-	conn, err := grpc.NewClient(n.Endpoint, security...)
+	resolved, err := resolveEndpoint(ctx, n.Endpoint)
+	if err != nil {
+		n.Error, n.unresolved = "no answer: "+err.Error(), lookup.IsServerFailure(err)
+		return nil
+	}
+	conn, err := grpc.NewClient(n.Endpoint, slices.Concat(security, resolved)...)
 	if err != nil {
 		n.Error = err.Error()
 		return nil
@@ -221,6 +232,24 @@ func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (mem
 		members = append(members, m.GetGrpcAddress())
 	}
 	return members
+}
+
+// resolveEndpoint looks up the name in an endpoint, and returns the options that give gRPC the
+// result. gRPC's own resolver would not report that the deadline has passed during the lookup.
+func resolveEndpoint(ctx context.Context, endpoint string) ([]grpc.DialOption, error) {
+	name := lookup.NameOf(endpoint, nil)
+	if name == nil || strings.Contains(endpoint, ":/") {
+		return nil, nil
+	}
+	ips, err := name.Start(context.WithoutCancel(ctx)).Wait(ctx, lookup.Timeout)
+	_, port, _ := net.SplitHostPort(endpoint)
+	var state resolver.State
+	for _, ip := range ips {
+		state.Addresses = append(state.Addresses, resolver.Address{Addr: net.JoinHostPort(ip, port)})
+	}
+	result := manual.NewBuilderWithScheme("dns")
+	result.InitialState(state)
+	return []grpc.DialOption{grpc.WithResolvers(result)}, err
 }
 
 func (n *nodeStatus) fillFrom(s *kvpb.StatusResponse) {
@@ -265,6 +294,8 @@ func (s *clusterStatus) exitError() error {
 	case answered == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.unauthenticated }):
 		return exit.New(exit.Unavailable, "set "+cli.TokenVariable+" or pass --token-file",
 			"the nodes require a token or a certificate that is on their access list")
+	case answered == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.unresolved }):
+		return exit.New(exit.Unavailable, lookup.Advice, "no node answers")
 	case answered == 0:
 		return exit.New(exit.Unavailable, "check that nodes run, or name others with --endpoint", "no node answers")
 	case s.hasContradiction():
