@@ -34,6 +34,11 @@ type Range struct {
 	// Reverse returns the last keys first. KeysOnly leaves the values out. CountOnly returns no
 	// items.
 	Reverse, KeysOnly, CountOnly bool
+	// QueueRevision, unless it is 0, reads the prefix NAME/ as the queue of a lock, whose keys are
+	// NAME/LEASE. The range then has at most three of those keys, whatever the limits: the oldest,
+	// and without their values the last one created before this revision and one created at it.
+	// It has no effect on other ranges, with Reverse or CountOnly, or in a transaction.
+	QueueRevision uint64
 
 	cursor cursorRange
 }

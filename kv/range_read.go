@@ -67,6 +67,9 @@ func (m *Machine) Range(r *Range) (RangeResult, error) {
 
 func (m *Machine) rangeOnce(r *Range) (RangeResult, error) {
 	return m.readView(r.Revision, func(v *view, revision uint64) RangeResult {
+		if r.isQueue() {
+			return m.readQueue(v, r, revision)
+		}
 		var c scan
 		work := unlimited() // a reader's work does not delay the writer's steps
 		c.begin(v, r, revision, &work)

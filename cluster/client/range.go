@@ -252,6 +252,8 @@ func rangeRequest(prefix []byte, options []RangeOption) (q *kvpb.RangeRequest, a
 			page = &o
 		case rangeRequestOption:
 			o(q)
+		case interface{ QueueRevision() uint64 }: // an option of package recipes only
+			q.QueueRevision = o.QueueRevision()
 		}
 	}
 	q.Key, q.RangeEnd = kvpb.Bounds(prefix, from, to)

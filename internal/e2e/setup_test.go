@@ -51,7 +51,7 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-func within(t *testing.T) context.Context {
+func within(t testing.TB) context.Context {
 	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	t.Cleanup(cancel)
 	return ctx
@@ -73,7 +73,7 @@ func needs(t *testing.T, programs ...string) {
 	}
 }
 
-func start(t *testing.T, o testcluster.Options) *testcluster.Cluster {
+func start(t testing.TB, o testcluster.Options) *testcluster.Cluster {
 	t.Helper()
 	o.Binary = binary
 	if o.Dir == "" {

@@ -17,7 +17,7 @@ const HeaderImport = "lockstep-import"
 // RangeOf converts a request to the store's form. It leaves BytesMax to the caller.
 func RangeOf(q *kvpb.RangeRequest) kv.Range {
 	return kv.Range{Key: q.Key, End: q.RangeEnd, Revision: q.Revision, Limit: int(min(q.Limit, math.MaxInt)),
-		Reverse: q.Reverse, KeysOnly: q.KeysOnly, CountOnly: q.CountOnly}
+		Reverse: q.Reverse, KeysOnly: q.KeysOnly, CountOnly: q.CountOnly, QueueRevision: q.QueueRevision}
 }
 
 // GetResponse converts what a get has read at a revision.

@@ -149,7 +149,7 @@ func TestSimNeverImportsTheRealDriver(t *testing.T) {
 var pure = []string{
 	"kv", "cluster", "cluster/client/policy", "cluster/replica", "cluster/storage", "cluster/watch",
 	"internal/kvconvert", "internal/lib/crosscheck", "internal/lib/knobs", "internal/lib/manual", "internal/lib/tasks",
-	"internal/lib/invariant", "internal/lib/wire", "internal/engine",
+	"internal/lib/invariant", "internal/lib/lockkey", "internal/lib/wire", "internal/engine",
 	"internal/overload", "internal/peering", "sim/plan",
 }
 

@@ -906,7 +906,12 @@ type RangeRequest struct {
 	Consistency Consistency `protobuf:"varint,8,opt,name=consistency,proto3,enum=lockstep.kv.v1.Consistency" json:"consistency,omitempty"`
 	// The maximum size of a page's keys and values; a page has at least one key. 0 means 1 MiB. A
 	// higher value is refused unless the node is configured to allow it.
-	BytesMax      uint64 `protobuf:"varint,9,opt,name=bytes_max,json=bytesMax,proto3" json:"bytes_max,omitempty"`
+	BytesMax uint64 `protobuf:"varint,9,opt,name=bytes_max,json=bytesMax,proto3" json:"bytes_max,omitempty"`
+	// A hint for the prefix NAME/ of a lock, whose queue has the keys NAME/LEASE. Unless it is 0, the
+	// node may treat the range as if it had at most three of those keys, and ignore the limits: the
+	// oldest, and without their values the last one created before this revision and one created at
+	// it. Older nodes and transactions return all keys, so the client must still select among them.
+	QueueRevision uint64 `protobuf:"varint,10,opt,name=queue_revision,json=queueRevision,proto3" json:"queue_revision,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1000,6 +1005,13 @@ func (x *RangeRequest) GetConsistency() Consistency {
 func (x *RangeRequest) GetBytesMax() uint64 {
 	if x != nil {
 		return x.BytesMax
+	}
+	return 0
+}
+
+func (x *RangeRequest) GetQueueRevision() uint64 {
+	if x != nil {
+		return x.QueueRevision
 	}
 	return 0
 }
@@ -5533,7 +5545,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x0fcreate_revision\x18\x03 \x01(\x04R\x0ecreateRevision\x12!\n" +
 	"\fmod_revision\x18\x04 \x01(\x04R\vmodRevision\x12\x18\n" +
 	"\aversion\x18\x05 \x01(\x04R\aversion\x12\x14\n" +
-	"\x05lease\x18\x06 \x01(\x04R\x05lease\"\xa1\x02\n" +
+	"\x05lease\x18\x06 \x01(\x04R\x05lease\"\xc8\x02\n" +
 	"\fRangeRequest\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x12\x1b\n" +
 	"\trange_end\x18\x02 \x01(\fR\brangeEnd\x12\x1a\n" +
@@ -5544,7 +5556,9 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\n" +
 	"count_only\x18\a \x01(\bR\tcountOnly\x12=\n" +
 	"\vconsistency\x18\b \x01(\x0e2\x1b.lockstep.kv.v1.ConsistencyR\vconsistency\x12\x1b\n" +
-	"\tbytes_max\x18\t \x01(\x04R\bbytesMax\"\x85\x01\n" +
+	"\tbytes_max\x18\t \x01(\x04R\bbytesMax\x12%\n" +
+	"\x0equeue_revision\x18\n" +
+	" \x01(\x04R\rqueueRevision\"\x85\x01\n" +
 	"\rRangeResponse\x12\x1a\n" +
 	"\brevision\x18\x01 \x01(\x04R\brevision\x12.\n" +
 	"\x05items\x18\x02 \x03(\v2\x18.lockstep.kv.v1.KeyValueR\x05items\x12\x14\n" +

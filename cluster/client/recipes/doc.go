@@ -22,7 +22,8 @@
 //
 // Locks and elections are queues. Each waiting client has a key NAME/LEASE with a lease of its own,
 // and the oldest key belongs to the holder. Each client watches only the key before its own, so a
-// release wakes one client, and clients get the lock in the order of their arrival.
+// release wakes one client, and clients get the lock in the order of their arrival. A node
+// finds that key for the client, which therefore does not read the entire queue.
 //
 // A lock is a queue, because with one key that all clients compete for, each release would wake
 // all of them and the fastest would win.

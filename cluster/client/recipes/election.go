@@ -33,7 +33,8 @@ func (l Leadership) Announce(ctx context.Context, value []byte) error {
 // Value is Options.Value. Found is false if there is no leader.
 func Leader(ctx context.Context, c *client.Client, name string) (client.KeyValue, error) {
 	var first client.KeyValue
-	for item, err := range c.List(ctx, queuePrefix(name)) {
+	hint := queueHint{revision: 1} // any revision selects the holder
+	for item, err := range c.List(ctx, queuePrefix(name), hint) {
 		if err != nil {
 			return client.KeyValue{}, err
 		}
@@ -59,13 +60,7 @@ func Observe(ctx context.Context, c *client.Client, name string) iter.Seq2[clien
 		var last client.KeyValue
 		for reported := false; ; reported = true {
 			changed := candidates.Changed()
-			var first client.KeyValue
-			for item := range candidates.All() {
-				if isQueueEntry(queuePrefix(name), &item) &&
-					(!first.Found || item.CreateRevision < first.CreateRevision) {
-					first = item
-				}
-			}
+			first := holderOf(candidates)
 			if err := candidates.Err(); err != nil {
 				yield(client.KeyValue{}, err)
 				return
@@ -79,4 +74,19 @@ func Observe(ctx context.Context, c *client.Client, name string) iter.Seq2[clien
 			_, _, _ = portable.Receive(context.WithoutCancel(ctx), portable.New(c), changed)
 		}
 	}
+}
+
+// holderOf returns the oldest key in a copy of a queue. It avoids Copy.All, which would copy and
+// sort the queue at each change. Of several keys from one transaction, it returns the lowest.
+func holderOf(queue *Copy) (first client.KeyValue) {
+	queue.mu.RLock()
+	defer queue.mu.RUnlock()
+	for _, item := range queue.keys {
+		isOlder := !first.Found || item.CreateRevision < first.CreateRevision ||
+			(item.CreateRevision == first.CreateRevision && bytes.Compare(item.Key, first.Key) < 0)
+		if isOlder && isQueueEntry(queue.prefix, &item) {
+			first = item
+		}
+	}
+	return first
 }

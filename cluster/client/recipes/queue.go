@@ -5,11 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strconv"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/portable"
+	"github.com/lockstepdb/lockstep/internal/lib/lockkey"
 )
 
 // defaultTTL is the default of Options.TTL. It is long enough for a lock to survive a Raft
@@ -42,7 +42,8 @@ type queueEntry struct {
 	revision uint64 // the key's create revision, which orders the queue
 }
 
-// queueSnapshot holds the keys under a queue's prefix as they were at one revision.
+// queueSnapshot holds keys under a queue's prefix as they were at one revision. They include the
+// client's own key and the key directly ahead of it, if those exist.
 type queueSnapshot struct {
 	entries  []client.KeyValue
 	revision uint64
@@ -50,15 +51,19 @@ type queueSnapshot struct {
 
 func queuePrefix(name string) []byte { return append([]byte(name), '/') }
 
-// isQueueEntry reports whether a key under a queue's prefix belongs to the queue. Such a key is
-// named after its own lease, in hexadecimal; etcd's clients write that number without leading
-// zeros. Other keys are ignored, because they may never be deleted, and a client would then wait
-// for them permanently.
 func isQueueEntry(queue []byte, item *client.KeyValue) bool {
-	name := string(item.Key[len(queue):])
-	return item.Lease != 0 &&
-		(name == fmt.Sprintf("%016x", item.Lease) || name == strconv.FormatUint(item.Lease, 16))
+	return lockkey.IsEntry(queue, item.Key, item.Lease)
 }
+
+// queueHint lets a node reduce a list of a queue to the holder, the key that was created at
+// revision, and the key ahead of that. Older nodes return all keys. The embedded interface is nil,
+// and only makes this an option, which package client then need not export.
+type queueHint struct {
+	client.RangeOption
+	revision uint64
+}
+
+func (h queueHint) QueueRevision() uint64 { return h.revision }
 
 // newQueueEntry grants a lease and keeps it alive, for the client's key in the queue of the lock or
 // election `name`. The key is not written until join is called.
@@ -75,12 +80,16 @@ func newQueueEntry(ctx context.Context, c *client.Client, name string, o Options
 	return &queueEntry{client: c, lease: lease, queue: queuePrefix(name), key: key}, nil
 }
 
+// joinKeysMax is how many keys the transaction that joins a queue reads. A short queue thus needs
+// no second request. A transaction can't use queueHint, which is not part of the log's format.
+const joinKeysMax = 16
+
 // join enters the lock's queue at its end, by putting the client's key with the given value, and
-// returns the keys in the queue. The client's key may exist even after an error.
+// returns a snapshot of the queue. The client's key may exist even after an error.
 func (p *queueEntry) join(ctx context.Context, value []byte) (queueSnapshot, error) {
 	r, err := p.client.Txn().Then(
 		client.OpPut(p.key, value, client.WithLease(p.lease.ID())),
-		client.OpList(p.queue, client.KeysOnly()),
+		client.OpList(p.queue, client.KeysOnly(), client.Limit(joinKeysMax)),
 	).Commit(ctx)
 	if err != nil {
 		return queueSnapshot{}, err
@@ -104,9 +113,9 @@ func (p *queueEntry) abandon() error {
 	return p.lease.Revoke(ctx)
 }
 
-// readQueue lists the keys of the queue.
+// readQueue returns a current snapshot of the queue.
 func (p *queueEntry) readQueue(ctx context.Context) (l queueSnapshot, err error) {
-	for item, err := range p.client.List(ctx, p.queue, client.KeysOnly()) {
+	for item, err := range p.client.List(ctx, p.queue, client.KeysOnly(), queueHint{revision: p.revision}) {
 		if err != nil {
 			return queueSnapshot{}, err
 		}

@@ -52,7 +52,7 @@ func (w *waiter) wait(parent context.Context) error {
 	}
 }
 
-// enter returns the keys in the lock's queue. If the client is not known to be in the queue, it
+// enter returns a snapshot of the lock's queue. If the client is not known to be in the queue, it
 // first joins at the end, with a new lease.
 func (w *waiter) enter(ctx context.Context) (l queueSnapshot, err error) {
 	if w.queued {
