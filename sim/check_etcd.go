@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -62,6 +65,10 @@ func (k *etcdCall) checkReturn(err error, check func(*etcdCall, error) string) (
 	if etcdmodel.IsUnknown(err) {
 		k.client.w.probe(probeEtcdUnknown)
 	}
+	hasKey := k.isLockCall() && len(k.Wrote) > 0
+	if (hasKey || k.method == "Observe") && k.endsEarly(err) {
+		return fmt.Sprintf("it ends with %q, and would wait on etcd", status.Convert(err).Message())
+	}
 	if k.denied && err == nil {
 		return "it succeeds, although the access list has denied it"
 	}
@@ -73,6 +80,18 @@ func (k *etcdCall) checkReturn(err error, check func(*etcdCall, error) string) (
 		}
 	}
 	return check(k, err)
+}
+
+// checkRefusal verifies that a call which is not repeated waits for a leader until its deadline.
+// Keep-alives and watches are retried by their handlers instead.
+func (k *etcdCall) checkRefusal(p *process, q *replica.Response) {
+	mustWait := k.staysOnNode() && k.method != "LeaseKeepAlive" && k.method != "Watch"
+	left := q.Deadline - p.clock.now(p.w.now)
+	wasQueued := q.Began != 0 // a full queue refuses at once
+	if mustWait && wasQueued && q.Reply.Reason == cluster.ReasonNoLeader && left > 0 && p.shutdown == nil &&
+		p.node.Status().Role.Leader == 0 {
+		k.fail("it is refused for want of a leader, %v before its deadline", time.Duration(left))
+	}
 }
 
 // isInterrupted reports whether the node is stopping, or has begun to install a snapshot during the

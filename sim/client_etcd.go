@@ -6,14 +6,17 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstepdb/lockstep/internal/lib/etcdcaller"
 	"github.com/lockstepdb/lockstep/internal/lib/etcdrequest"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 )
 
-// etcdClient is what controllers and etcd watchers have in common: they draw requests, and call the
+// etcdClient is what all clients of etcd's API have in common: they draw requests, and call the
 // handlers of random nodes.
 type etcdClient struct {
 	*etcdShared
@@ -22,7 +25,8 @@ type etcdClient struct {
 	traceID int
 	random  *plan.Stream
 	draw    etcdrequest.Generator
-	calls   uint64 // the number of calls so far
+	calls   uint64            // the number of calls so far
+	sender  etcdcaller.Caller // of its calls, unless they name another
 }
 
 // etcdShared is the state that all clients of etcd's API share.
@@ -38,11 +42,14 @@ type etcdShared struct {
 const (
 	etcdPrefix    = "object/"
 	etcdPrefixEnd = "object0"
-	etcdLeaseBase = 0xe7cd00
+	// etcdLockPrefix begins the names of locks. Campaign writes its value again if the outcome of
+	// its write is unknown.
+	etcdLockPrefix = "object-"
+	etcdLeaseBase  = 0xe7cd00
 )
 
 func (w *World) addEtcdClients() {
-	if w.plan.Clients.Controllers+w.plan.Clients.EtcdWatchers == 0 {
+	if c := &w.plan.Clients; c.Controllers+c.EtcdWatchers+c.EtcdSessions == 0 {
 		return
 	}
 	shared := &etcdShared{
@@ -58,10 +65,15 @@ func (w *World) addEtcdClients() {
 		return c
 	}
 	for i := 1; i <= w.plan.Clients.Controllers; i++ {
-		w.actors = append(w.actors, &controller{etcdClient: newClient("controller", i), isFirst: i == 1})
+		c := &controller{etcdClient: newClient("controller", i), isFirst: i == 1}
+		c.sender.IsClientv3 = true
+		w.actors = append(w.actors, c)
 	}
 	for i := 1; i <= w.plan.Clients.EtcdWatchers; i++ {
 		w.actors = append(w.actors, &etcdWatcher{etcdClient: newClient("etcd watcher", i)})
+	}
+	for i := 1; i <= w.plan.Clients.EtcdSessions; i++ {
+		w.actors = append(w.actors, &etcdSession{controller: controller{etcdClient: newClient("etcd session", i)}})
 	}
 }
 
@@ -91,11 +103,19 @@ func (c *etcdClient) afterPause(next func()) {
 func (c *etcdClient) anyProcess() *process { return c.w.processes[c.random.Below(len(c.w.processes))] }
 
 // send sends call k, whose method, requests and callbacks are set, to a process.
-func (c *etcdClient) send(ctx context.Context, p *process, k *etcdCall) {
+func (c *etcdClient) send(p *process, k *etcdCall) {
 	w := c.w
 	c.calls++
 	k.client, k.number = c, c.calls
-	k.ctx, k.cancel = context.WithCancel(ctx)
+	k.sender = cmp.Or(k.sender, c.sender)
+	md := metadata.MD{}
+	if k.sender.IsClientv3 {
+		md.Set(rpctypes.MetadataClientAPIVersionKey, "3.7")
+	}
+	if k.sender.RequiresLeader {
+		md.Set(rpctypes.MetadataRequireLeaderKey, rpctypes.MetadataHasLeader)
+	}
+	k.ctx, k.cancel = context.WithCancel(metadata.NewIncomingContext(context.Background(), md))
 	w.emit(trace.Event{Kind: trace.Invoke, Client: c.traceID, What: k.method, Numbers: numbers{k.number}})
 	w.afterFunc(p.clientLatency(c.random), func() {
 		lost := w.network.cut[0][p.number] > 0 || w.network.exceedsMTU(0, p.number, k.requestBytes())
@@ -119,7 +139,7 @@ func (c *etcdClient) serverOf(p *process) *etcdServer {
 	// A server holds its node's entire state, so those of earlier incarnations must go.
 	c.servers = slices.DeleteFunc(c.servers, func(s *etcdServer) bool { return !s.isRunning() && len(s.calls) == 0 })
 	s := newEtcdServer(p)
-	c.servers = append(c.servers, s)
+	c.servers, p.etcdServer = append(c.servers, s), s
 	return s
 }
 

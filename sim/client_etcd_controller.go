@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"context"
 	"slices"
 	"strings"
 
@@ -154,7 +153,7 @@ func (c *controller) sendChecked(
 		}
 		ended()
 	}
-	c.send(context.Background(), p, k)
+	c.send(p, k)
 	if c.w.isTraced() {
 		c.w.emitLog(c.traceID, "%s at n%d: %s", k.method, p.number, etcdmodel.Describe(q))
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
-	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
 
@@ -26,7 +25,7 @@ var (
 func (c *controller) useLocks() {
 	g := &c.draw
 	q := &etcdmodel.LockMessage{
-		Name: []byte(etcdrequest.Pick(g, "object-a", "object-a", "object-a", "object-b")), Value: g.Value(),
+		Name: []byte(etcdLockPrefix + etcdrequest.Pick(g, "a", "a", "a", "b")), Value: g.Value(),
 		Lease: etcdLeaseBase + c.random.Between(1, 4),
 	}
 	switch n := c.random.Below(20); {
@@ -75,50 +74,57 @@ func (c *controller) callLock(
 ) {
 	var response *etcdmodel.LockMessage
 	k := &etcdCall{method: method, requests: []any{q}}
-	if method == "Lock" || method == "Campaign" {
-		c.waiting = k
-		k.owed = func(revision int64) string {
-			if own := k.QueueKey(); own == nil || k.Holder(q.Name, revision).GetCreateRevision() == own.CreateRevision {
-				return "it waits, although no key is before its own"
-			}
-			return ""
-		}
-	}
 	c.sendAndContinue(k, q, func(r any) { response = r.(*etcdmodel.LockMessage) },
 		func(k *etcdCall, err error) string { return check(k, response, err) })
 }
 
 func (c *controller) acquire(method string, q *etcdmodel.LockMessage) {
-	c.callLock(method, q, func(k *etcdCall, r *etcdmodel.LockMessage, err error) string {
-		own := k.QueueKey()
-		if wrong := k.CheckAcquire(q, r, method == "Campaign", err); wrong != "" || own == nil {
-			return wrong
+	var response *etcdmodel.LockMessage
+	c.sendAndContinue(c.acquireCall(method, q), q, func(r any) { response = r.(*etcdmodel.LockMessage) },
+		func(k *etcdCall, err error) string { return c.checkAcquire(k, q, response, err) })
+}
+
+// acquireCall returns a call of Lock or Campaign.
+func (c *controller) acquireCall(method string, q *etcdmodel.LockMessage) *etcdCall {
+	k := &etcdCall{method: method, requests: []any{q}}
+	k.owed = func(revision int64) string {
+		if own := k.QueueKey(); own == nil || k.Holder(q.Name, revision).GetCreateRevision() == own.CreateRevision {
+			return "it waits, although no key is before its own"
 		}
-		if err == nil {
-			c.held = &etcdmodel.LeaderKey{Name: q.Name, Key: own.Key, Rev: own.CreateRevision, Lease: own.Lease}
-			c.acquired[own.CreateRevision] = true
-			if k.Waited(q.Name) {
-				c.w.probe(probeEtcdLockAfterWait)
-			}
+		return ""
+	}
+	c.waiting = k
+	return k
+}
+
+// checkAcquire verifies the result of Lock or Campaign, and records who holds the lock.
+func (c *controller) checkAcquire(k *etcdCall, q, r *etcdmodel.LockMessage, err error) string {
+	own := k.QueueKey()
+	if wrong := k.CheckAcquire(q, r, k.method == "Campaign", err); wrong != "" || own == nil {
+		return wrong
+	}
+	if err == nil {
+		c.held = &etcdmodel.LeaderKey{Name: q.Name, Key: own.Key, Rev: own.CreateRevision, Lease: own.Lease}
+		c.acquired[own.CreateRevision] = true
+		if k.Waited(q.Name) {
+			c.w.probe(probeEtcdLockAfterWait)
 		}
-		if k.Withdrew() {
-			c.withdrawn[own.CreateRevision] = true
-			c.w.probe(probeEtcdLockWithdrawn)
-		}
-		return c.checkKeyAfterWait(k, q, own, err)
-	})
+	}
+	if k.Withdrew() {
+		c.withdrawn[own.CreateRevision] = true
+		c.w.probe(probeEtcdLockWithdrawn)
+	}
+	return c.checkKeyAfterWait(k, own, err)
 }
 
 // checkKeyAfterWait verifies what becomes of the key of a call of Lock or Campaign; see
 // package cluster/etcd. own is that key as the call wrote it.
-func (c *controller) checkKeyAfterWait(k *etcdCall, q *etcdmodel.LockMessage, own *mvccpb.KeyValue, err error) string {
-	mayContinue := status.Code(err) == codes.Unavailable && q.Lease != 0
+func (c *controller) checkKeyAfterWait(k *etcdCall, own *mvccpb.KeyValue, err error) string {
+	cannotDelete := k.writeFailed && k.server.p.shutdown != nil
 	switch now := c.history.Get(string(own.Key), c.history.Revision()); {
 	case c.acquired[own.CreateRevision] && c.withdrawn[own.CreateRevision]:
 		return fmt.Sprintf("one call gets the lock with %s, and another call that fails deletes that key", own.Key)
-	case mayContinue && k.Withdrew():
-		return "the client may continue on another node, and has lost its place in the queue"
-	case err != nil && !mayContinue && !k.writeFailed && own.Version == 1 && now.GetModRevision() == own.ModRevision:
+	case err != nil && !cannotDelete && own.Version == 1 && now.GetModRevision() == own.ModRevision:
 		return fmt.Sprintf("it fails with %q, and leaves %s in the queue", status.Convert(err).Message(), own.Key)
 	}
 	return ""
@@ -129,13 +135,19 @@ func (c *controller) checkKeyAfterWait(k *etcdCall, q *etcdmodel.LockMessage, ow
 func (k *etcdCall) checkAwaitedKey(r *watch.Request) {
 	from := cmp.Or(r.From, k.server.Machine().Revision()+1)
 	// In etcd's numbering, from is the last revision before the watch.
-	if (k.method == "Lock" || k.method == "Campaign") && k.Get(string(r.Key), int64(from)) == nil {
+	if k.isLockCall() && k.Get(string(r.Key), int64(from)) == nil {
 		k.fail("it waits for a delete of %s after revision %d, where that key is gone already", r.Key, from)
 	}
 }
 
 // observe follows the leaders of an election until the controller gives up.
 func (c *controller) observe(q *etcdmodel.LockMessage) {
+	k, receive := observeCall(q)
+	c.sendAndContinue(k, q, receive, (*etcdCall).checkExcused)
+}
+
+// observeCall returns a call of Observe, and the function that checks its responses.
+func observeCall(q *etcdmodel.LockMessage) (*etcdCall, func(any)) {
 	var last *mvccpb.KeyValue
 	k := &etcdCall{method: "Observe", requests: []any{q}}
 	k.owed = func(revision int64) string {
@@ -144,19 +156,19 @@ func (c *controller) observe(q *etcdmodel.LockMessage) {
 		}
 		return ""
 	}
-	c.sendAndContinue(k, q, func(response any) {
+	return k, func(response any) {
 		r := response.(*etcdmodel.LockMessage)
 		if wrong := k.CheckObserved(q, r, last); wrong != "" {
 			k.fail("%s", wrong)
 		}
 		last = r.Kv
-	}, func(_ *etcdCall, err error) string { return k.checkExcused(err) })
+	}
 }
 
 // pendingWork reports a call that waits for a lock although all leases have expired. Such a call is
 // not abandoned once the faults are over, so that a waiter that is never woken fails the run.
 func (c *controller) pendingWork() string {
-	if k := c.waiting; k != nil && !k.returned {
+	if k := c.waiting; k != nil && k.ctx.Err() == nil {
 		return fmt.Sprintf("%s still waits in %s, operation %d", c.name, k.method, k.number)
 	}
 	return ""

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"slices"
 
@@ -13,7 +12,6 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 )
@@ -44,10 +42,8 @@ type etcdWatch struct {
 // etcdWatchStream is the client's side of a stream.
 type etcdWatchStream struct {
 	*etcdCall
-	requiresLeader bool
-	staysOnNode    bool              // it has neither require-leader nor the version of clientv3
-	creating       []*etcdWatch      // whose requests have no response yet, in order
-	fragments      *pb.WatchResponse // the first fragments of a response, merged, or nil
+	creating  []*etcdWatch      // whose requests have no response yet, in order
+	fragments *pb.WatchResponse // the first fragments of a response, merged, or nil
 
 	// These fields concern the request that the handler has received last.
 	receivedAt  int64 // the node's revision
@@ -61,10 +57,7 @@ const etcdWatchesMax = 4
 
 var probeEtcdFragments = newRareProbe("etcd: fragments", "a response of etcd's Watch came in fragments")
 
-func (c *etcdWatcher) start() {
-	c.afterPause(c.next)
-	c.w.atFunc(int64(c.w.plan.Safety), c.leaveRemovedNode)
-}
+func (c *etcdWatcher) start() { c.afterPause(c.next) }
 
 // next sends the next request. Watches live longer than calls, so most turns pass without one.
 func (c *etcdWatcher) next() {
@@ -129,16 +122,9 @@ func (c *etcdWatcher) request(q *pb.WatchRequest) {
 
 // connect opens a stream at a random node, and asks for all watches.
 func (c *etcdWatcher) connect() {
-	ctx := context.Background()
-	s := &etcdWatchStream{etcdCall: &etcdCall{method: "Watch", sendsMore: true}, requiresLeader: c.draw.OneIn(2)}
-	if s.requiresLeader {
-		ctx = metadata.NewIncomingContext(ctx,
-			metadata.Pairs(rpctypes.MetadataRequireLeaderKey, rpctypes.MetadataHasLeader))
-	} else if c.streams%2 == 0 {
-		ctx = metadata.NewIncomingContext(ctx, metadata.Pairs(rpctypes.MetadataClientAPIVersionKey, "3.7"))
-	} else {
-		s.staysOnNode = true
-	}
+	s := &etcdWatchStream{etcdCall: &etcdCall{method: "Watch", sendsMore: true}}
+	s.sender.RequiresLeader = c.draw.OneIn(2)
+	s.sender.IsClientv3 = !s.sender.RequiresLeader && c.streams%2 == 0
 	c.streams++
 	s.onResponse = func(response any) {
 		r := response.(*pb.WatchResponse)
@@ -151,7 +137,7 @@ func (c *etcdWatcher) connect() {
 	s.onRequest = func(finished any) { c.trackRequest(s, finished) }
 	s.owed = func(revision int64) string { return c.owed(s, revision) }
 	c.stream = s
-	c.send(ctx, c.anyProcess(), s.etcdCall)
+	c.send(c.anyProcess(), s.etcdCall)
 	for _, w := range c.watches {
 		c.create(w)
 	}
@@ -175,16 +161,6 @@ func (c *etcdWatcher) hasOpen(match func(*etcdWatch) bool) bool {
 	return slices.ContainsFunc(c.watches, func(w *etcdWatch) bool { return w.isOpen && match(w) })
 }
 
-// leaveRemovedNode ends a stream that would stay on a removed node, as its operator would by
-// stopping that node. It does not exit by itself if all peers that it knows are gone too.
-func (c *etcdWatcher) leaveRemovedNode() {
-	s := c.stream
-	if s != nil && s.staysOnNode && s.server != nil && slices.Contains(c.w.budget.latest.Removed, s.server.p.id) {
-		s.abandon()
-	}
-	c.w.afterFunc(c.w.electionTimeout(), c.leaveRemovedNode)
-}
-
 func (c *etcdWatcher) emitResponse(r *pb.WatchResponse) {
 	c.w.emit(trace.Event{
 		Kind: trace.Watch, Node: c.stream.server.p.number, Client: c.traceID, What: "etcd batch",
@@ -198,8 +174,10 @@ func (c *etcdWatcher) emitResponse(r *pb.WatchResponse) {
 func (c *etcdWatcher) handleEnd(s *etcdWatchStream, err error) {
 	s.emitReturn(nil, err)
 	overloaded := status.Code(err) == codes.Unavailable && rpctypes.Error(err) == rpctypes.ErrTooManyRequests
-	resumes := err == rpctypes.ErrGRPCStopped || overloaded || (err == rpctypes.ErrGRPCNoLeader && s.requiresLeader)
-	if s.ctx.Err() == nil && err != errConnectionLost && (!resumes || (!s.Disturbed && !s.isInterrupted())) {
+	isAskedFor := err == rpctypes.ErrGRPCNoLeader && s.sender.RequiresLeader
+	resumes := err == rpctypes.ErrGRPCStopped || overloaded || isAskedFor
+	mayEnd := s.Disturbed && !s.staysOnNode()
+	if s.ctx.Err() == nil && err != errConnectionLost && (!resumes || (!mayEnd && !s.isInterrupted())) {
 		s.fail("the stream ends with the error %v", err)
 	}
 	c.stream = nil
@@ -271,7 +249,7 @@ func (c *etcdWatcher) receiveCreated(s *etcdWatchStream, r *pb.WatchResponse) (w
 	w := s.creating[0]
 	s.creating, s.gotCreated = s.creating[1:], true
 	q, header := w.Request, r.Header.Revision
-	mayLag := s.staysOnNode && s.Disturbed // the read barrier may have failed
+	mayLag := s.staysOnNode() && s.Disturbed // the read barrier may have failed
 	invalid := q.StartRevision < 0 ||
 		len(q.RangeEnd) > 0 && string(q.RangeEnd) != "\x00" && bytes.Compare(q.Key, q.RangeEnd) >= 0
 	switch {
@@ -299,9 +277,7 @@ func (c *etcdWatcher) forget(w *etcdWatch) {
 }
 
 func (c *etcdWatcher) pendingWork() string {
-	if s := c.stream; s != nil && s.staysOnNode && s.server != nil && s.server.p.permanentFault != "" {
-		return "" // its node never catches up
-	} else if s != nil && (s.request != nil || len(s.requests) > 0) {
+	if s := c.stream; s != nil && (s.request != nil || len(s.requests) > 0) {
 		return c.name + " waits for the response to a request"
 	}
 	for _, w := range c.watches {

@@ -71,6 +71,11 @@ func (s *etcdServer) RegisterService(d *grpc.ServiceDesc, service any) {
 
 func (s *etcdServer) isRunning() bool { return s.p.isRunning(s.incarnation) }
 
+// hasLockCalls reports whether a waiter for a lock has not left yet, which delays a stop.
+func (s *etcdServer) hasLockCalls() bool {
+	return slices.ContainsFunc(s.calls, func(k *etcdCall) bool { return k.isLockCall() && !k.returned })
+}
+
 // serve starts the handler of a call that has arrived.
 func (s *etcdServer) serve(k *etcdCall) {
 	if len(s.calls) == 0 {
@@ -102,8 +107,12 @@ func onEtcdServerCheck(w *World, ev *event) {
 		s.endWatchesIfUnready()
 	}
 	s.calls = slices.DeleteFunc(s.calls, func(k *etcdCall) bool { return len(k.tasks) == 0 })
+	isCut := w.network.cut[0][p.number]+w.network.cut[p.number][0] > 0
+	// An operator stops a node that never catches up. It does not exit if its peers are gone too.
+	_, isMember := w.budget.latest.Find(p.id)
+	isLost := w.healed && (p.permanentFault != "" || !isMember)
 	for _, k := range s.calls {
-		if everySecond && w.network.cut[0][p.number]+w.network.cut[p.number][0] > 0 {
+		if everySecond && (isCut || (isLost && (k.isLockCall() || k.staysOnNode()))) {
 			k.abandon()
 		} else if drains {
 			k.wake(0)

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/internal/lib/etcdcaller"
 	"github.com/lockstepdb/lockstep/internal/lib/parts"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
@@ -24,6 +25,7 @@ type etcdCall struct {
 	client  *etcdClient
 	number  uint64 // in the trace
 	method  string
+	sender  etcdcaller.Caller
 	server  *etcdServer // nil until the call has arrived
 	ctx     context.Context
 	cancel  context.CancelFunc
@@ -46,6 +48,7 @@ type etcdCall struct {
 	onResponse func(any)
 	onReturn   func(error)
 	returned   bool
+	err        error // that onReturn has got
 	// betweenParts, if set, is called after each part of a response, and once while a Range
 	// measures its parts. The handler waits for resume.
 	betweenParts func(resume func())
@@ -60,6 +63,11 @@ type etcdCall struct {
 }
 
 func (k *etcdCall) caller() (client int, operation uint64) { return k.client.traceID, k.number }
+
+// staysOnNode reports whether the client neither is clientv3 nor requires a leader.
+func (k *etcdCall) staysOnNode() bool { return k.sender == etcdcaller.Caller{} }
+
+func (k *etcdCall) isLockCall() bool { return k.method == "Lock" || k.method == "Campaign" }
 
 // requestBytes returns the size of the requests that the handler has not received yet.
 func (k *etcdCall) requestBytes() (bytes int) {
@@ -90,7 +98,7 @@ func (k *etcdCall) kill() {
 // end reports the call's error, once, and cancels its context as gRPC does.
 func (k *etcdCall) end(err error) {
 	if !k.returned {
-		k.returned = true
+		k.returned, k.err = true, err
 		k.onReturn(err)
 		k.cancel()
 	}

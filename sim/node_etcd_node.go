@@ -60,15 +60,10 @@ type etcdRequest struct {
 
 // handleResponse resumes the handler after a short delay, in which the node may apply more entries.
 func (r *etcdRequest) handleResponse(p *process, q *replica.Response) {
+	r.checkRefusal(p, q)
 	r.reply = new(q.Reply)
 	r.pending--
 	r.wake(p.random.Between(0, 1_000_000))
-}
-
-// waitsForLeader holds the writes that clientv3 does not repeat on another node. A server also lets
-// a few reads wait, such as that of Observe.
-var waitsForLeader = []string{
-	"Put", "DeleteRange", "Txn", "Compact", "Lock", "Unlock", "Campaign", "Proclaim", "Resign",
 }
 
 // submit gives a request to the replica, and suspends the task until the reply arrives or ctx ends.
@@ -79,13 +74,13 @@ func (s *etcdServer) submit(ctx context.Context, r *request) (cluster.Reply, err
 	case ctx.Err() != nil:
 		k.Disturbed = true
 		return cluster.Reply{}, status.FromContextError(ctx.Err()).Err()
-	case p.shutdown != nil:
+	case p.shutdown != nil && !k.isLockCall(): // a waiter still deletes its key
 		return cluster.Reply{}, s.disturb(policy.ReasonStopping)
 	}
 	r.sender = sent
 	q := r.toReplica()
 	q.Deadline = p.clock.now(p.w.now) + int64(p.w.plan.Clients.Attempt)
-	q.WaitForLeader = slices.Contains(waitsForLeader, k.method)
+	q.WaitForLeader = k.sender.WaitsForLeader(k.method)
 	k.pending++
 	p.admit(r, q)
 	s.Await(func() bool { return sent.reply != nil || ctx.Err() != nil })
@@ -140,10 +135,11 @@ func (s *etcdServer) Propose(ctx context.Context, c *kv.Command, _ int) (cluster
 		return cluster.Reply{}, etcd.Invalid(err)
 	}
 	k := s.call
+	onlyCompares := c.Txn != nil && len(c.Txn.Then)+len(c.Txn.Else) == 0
 	reply, err := s.submit(ctx, &request{kind: kindWrite, command: *c})
 	if err != nil {
 		k.writeFailed = true
-		k.Uncertain = k.Uncertain || reply.Outcome == cluster.Unknown && c.Kind != kv.KeepAlive
+		k.Uncertain = k.Uncertain || (reply.Outcome == cluster.Unknown && c.Kind != kv.KeepAlive && !onlyCompares)
 		return cluster.Reply{}, err
 	}
 	r := &reply.Result
@@ -152,7 +148,9 @@ func (s *etcdServer) Propose(ctx context.Context, c *kv.Command, _ int) (cluster
 		s.acknowledged = max(s.acknowledged, int64(r.Revision)+1)
 	}
 	// The handler must read the response from the history, which may have ended.
-	k.Disturbed = k.Disturbed || c.Txn != nil && (reply.Txn == nil || reply.Txn.ReadsUnavailable)
+	if c.Txn != nil && !onlyCompares {
+		k.Disturbed = k.Disturbed || reply.Txn == nil || reply.Txn.ReadsUnavailable
+	}
 	return reply, nil
 }
 

@@ -27,7 +27,7 @@ func (s *etcdServer) Watch(ctx context.Context, r watch.Request) (etcd.Watcher, 
 			return nil, err
 		}
 	}
-	if !r.Local {
+	if s.p.needsRead(&r) {
 		if err := s.Linearize(ctx); err != nil {
 			return nil, err
 		}
@@ -55,12 +55,14 @@ func (h *etcdHubWatcher) Next() (*watch.Batch, error) {
 		s.p.watchServer.hub.Ready(h.id)
 		s.p.serveWatchers()
 	}
-	s.Await(func() bool { return h.batch != nil || h.unready || h.ctx.Err() != nil })
+	s.Await(func() bool { return h.batch != nil || h.unready || h.ctx.Err() != nil || isClosed(s.draining) })
 	b := h.batch
 	h.batch, h.needsReady = nil, true
 	switch {
 	case h.ctx.Err() != nil:
 		return nil, context.Canceled
+	case b == nil && isClosed(s.draining):
+		return nil, s.disturb(policy.ReasonStopping)
 	case b == nil:
 		return nil, s.disturb(policy.ReasonNoLeader)
 	case b.Compacted != 0:

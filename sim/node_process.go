@@ -108,6 +108,7 @@ type process struct {
 	// independently of the node's own lists.
 	requests    map[uint64]*request
 	watchServer watchServer
+	etcdServer  *etcdServer       // nil until the first call of this incarnation
 	receiving   *snapshotTransfer // the snapshot being received, or nil
 	incoming    replica.SnapshotReceiver
 	chunk       []byte // a buffer for one chunk of a snapshot
@@ -308,6 +309,7 @@ func (p *process) halt() {
 	clear(p.links)
 	p.identity, p.formation, p.applicant, p.handshakesDue = nil, nil, nil, false
 	p.replica, p.node, p.raft, p.store, p.machine, p.watchServer = nil, nil, nil, nil, nil, watchServer{}
+	p.etcdServer = nil
 	p.refuseConnections()
 	p.w.observer.observeExit()
 }

@@ -38,7 +38,8 @@ func onDrainCheck(w *World, ev *event) {
 	if !p.isRunning(ev.b) {
 		return
 	}
-	if p.paused > 0 || w.now < p.shutdown.deadline && p.openRequests() > 0 {
+	isServing := p.openRequests() > 0 || (p.etcdServer != nil && p.etcdServer.hasLockCalls())
+	if p.paused > 0 || (w.now < p.shutdown.deadline && isServing) {
 		w.reschedule(ev, drainEvery)
 		return
 	}

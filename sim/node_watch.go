@@ -53,8 +53,31 @@ func onWatchRequest(w *World, ev *event) {
 			s.prepare(p, &request{kind: kindWrite, command: *c, sender: s})
 			return
 		}
+		if !p.needsRead(&s.request) {
+			w.probe(probeWatchWithoutRead)
+			p.subscribe(s, nil)
+			return
+		}
 		s.prepare(p, &request{kind: kindRead, sender: s})
 	}
+}
+
+var probeWatchWithoutRead = newProbe("watch without a read",
+	"a watch from a given revision began without a linearizable read")
+
+// needsRead reports whether a linearizable read must precede a watch.
+func (p *process) needsRead(r *watch.Request) bool {
+	members, removed := p.watchSources()
+	return r.NeedsRead(p.machine, p.node.Status().KeepsUp, members, removed)
+}
+
+// watchSources returns the node's membership in the form that watch.Resume.Check takes.
+func (p *process) watchSources() (members []watch.Source, removed []uint64) {
+	membership := p.node.Status().Membership
+	for _, m := range membership.Members {
+		members = append(members, watch.Source{Node: cluster.NodeNumber(m.ID), Instance: m.Instance})
+	}
+	return members, cluster.NodeNumbers(membership.Removed)
 }
 
 // prepare submits a request that a watch needs before it starts. That is either the command that
@@ -91,7 +114,8 @@ func onWatchPrepared(w *World, ev *event) {
 	case r.kind == kindWrite:
 		s.prepare(p, &request{kind: kindRead, sender: s})
 	default:
-		p.subscribe(s)
+		members, removed := p.watchSources()
+		p.subscribe(s, s.request.Resume.Check(members, removed, p.machine.Revision()))
 	}
 }
 
@@ -124,19 +148,13 @@ func (p *process) subscribeToHub(r watch.Request, to batchReceiver) (id uint64, 
 	return h.count, nil
 }
 
-// subscribe registers a stream with the node's watch hub.
-func (p *process) subscribe(s *watchStream) {
+// subscribe registers a stream with the node's watch hub, unless the resume check has returned err.
+func (p *process) subscribe(s *watchStream, err error) {
 	if s.broken {
 		return
 	}
 	// The resume check detects a client that has switched clusters. It must accept all others,
 	// despite any lag or membership change.
-	membership := p.node.Status().Membership
-	var members []watch.Source
-	for _, m := range membership.Members {
-		members = append(members, watch.Source{Node: cluster.NodeNumber(m.ID), Instance: m.Instance})
-	}
-	err := s.request.Resume.Check(members, cluster.NodeNumbers(membership.Removed), p.machine.Revision())
 	if s.foreign && !errors.Is(err, watch.ErrOtherCluster) {
 		p.w.fail("watch", "n%d resumes a watch that began on another cluster, at %q and revision %d",
 			p.number, s.request.Resume.Source, s.request.Resume.Seen)

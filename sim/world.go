@@ -197,7 +197,7 @@ func (w *World) repeatedValuePrefixes() []string {
 	if w.hasUserClients() {
 		return []string{""}
 	}
-	return []string{commandPrefix, lastPrefix, plan.BulkPrefix}
+	return []string{commandPrefix, lastPrefix, plan.BulkPrefix, etcdLockPrefix}
 }
 
 // start founds the cluster, and schedules the starts of the processes, the clients, the faults and

@@ -27,8 +27,9 @@
 //
 // docs/etcd.md has the common ones. Requests:
 //
-//   - Without a leader, a write waits for server.request-timeout and fails with "no leader". A call
-//     that requires a leader is refused after 1 s without one, and its open streams end after 2 s.
+//   - Without a leader, a call waits for server.request-timeout and fails with "no leader". So does
+//     LeaseLeases, which etcd answers locally. A call that requires a leader is refused after 1 s
+//     without one, and its open streams end after 2 s. Package etcdcaller has the rule.
 //   - A learner serves all requests, and a follower ignores server.writes and
 //     server.follower-reads.
 //   - A request may have 4 MiB. Lease ids are positive, and a TTL is at most ten years.
@@ -56,8 +57,9 @@
 //
 // Watches:
 //
-//   - Creating one needs a quorum if the client is clientv3. For others the node waits for a quorum
-//     for at most server.request-timeout, and then begins at its own revision.
+//   - Creating one needs a node with a leader if the client is clientv3. For others, a watch from
+//     now waits for a quorum for at most server.request-timeout, and then begins at the node's
+//     revision.
 //   - Progress notifications come every 5 to 10 s, and a progress request is answered once all
 //     watches of the stream have caught up. It gets no answer while the node installs a snapshot.
 //   - A stream ends if the node begins to load a snapshot while it sends a revision in parts.
@@ -73,9 +75,11 @@
 //
 // Locks and elections:
 //
-//   - A waiting call counts towards server.watchers-max. If it fails, the node deletes its key.
-//     The key can remain after UNAVAILABLE, a timeout, or without a quorum: the client must then
-//     call again with the same lease, which keeps its place, or revoke the lease.
+//   - A waiting call counts towards server.watchers-max. If it fails, the node deletes its key, if
+//     need be after an outage. The key remains if the node crashes or stops before that: the client
+//     must then call again with the same lease, which keeps its place, or revoke the lease.
+//   - If the write of a call's key has an unknown outcome, the node writes the key again. Watchers
+//     and observers may see both writes.
 //   - A second call with the same lease writes the key again, and only the latest call deletes the
 //     key when it is cancelled. If that is a delayed first call, the second fails with "session is
 //     expired". Campaign fails if its key was deleted while it waited.

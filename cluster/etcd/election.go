@@ -3,6 +3,7 @@ package etcd
 import (
 	"bytes"
 	"context"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -100,9 +101,12 @@ func (s electionService) applyIfLeader(ctx context.Context, l *lockpb.LeaderKey,
 	return r, lockError(err)
 }
 
+// leaderTimeout is how long Leader retries a read that fails during an election or an overload.
+const leaderTimeout = 3 * time.Second
+
 // Leader returns the key and value of an election's leader.
 func (s electionService) Leader(ctx context.Context, q *lockpb.LeaderRequest) (*lockpb.LeaderResponse, error) {
-	leader, revision, err := s.findLeader(ctx, q.Name)
+	leader, revision, err := s.findLeader(ctx, q.Name, leaderTimeout)
 	switch {
 	case err != nil:
 		return nil, err
@@ -114,8 +118,9 @@ func (s electionService) Leader(ctx context.Context, q *lockpb.LeaderRequest) (*
 
 // findLeader returns the first key of an election's queue, or nil if that is empty, and the
 // revision at which it read that.
-func (s electionService) findLeader(ctx context.Context, name []byte) (leader *kv.KeyValue, _ uint64, _ error) {
-	queue, err := s.readQueue(ctx, name, nil)
+func (s electionService) findLeader(ctx context.Context, name []byte,
+	timeout time.Duration) (leader *kv.KeyValue, _ uint64, _ error) {
+	queue, err := s.readQueue(ctx, name, nil, timeout)
 	for i := range queue.Items {
 		if leader == nil || queue.Items[i].CreateRevision < leader.CreateRevision {
 			leader = new(queue.Items[i]) // a copy, which does not keep the queue in memory
@@ -146,7 +151,7 @@ func (s electionService) Observe(q *lockpb.LeaderRequest,
 		return sendErr == nil
 	}
 	for sendErr == nil {
-		leader, revision, err := s.findLeader(ctx, q.Name)
+		leader, revision, err := s.findLeader(ctx, q.Name, noTimeout)
 		if err == nil && leader == nil {
 			puts := watch.Request{From: revision + 1, NoDeletes: true}
 			puts.Key, puts.End = queueRange(q.Name)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"math"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
@@ -12,7 +13,9 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/internal/lib/etcdcaller"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -68,6 +71,16 @@ func (s leaseService) LeaseRevoke(ctx context.Context, q *pb.LeaseRevokeRequest)
 // each would wait for its own fsync, and a client could renew only few leases.
 const renewalsMax = 256
 
+// renewalTimeout is how long a keep-alive is retried for a caller that stays on its node, as in
+// etcd. The stream then ends, so that no client is trapped on a node that is cut off.
+const renewalTimeout = 7 * time.Second
+
+// renewalReserver is a Node that bounds the memory of the keep-alives in flight.
+type renewalReserver interface {
+	// ReserveRenewal reserves memory for one goroutine. It returns nil if there is no room.
+	ReserveRenewal(context.Context) (release func())
+}
+
 // renewal is a keep-alive in flight. done is closed once response or err is set.
 type renewal struct {
 	done     chan struct{}
@@ -78,8 +91,8 @@ type renewal struct {
 // LeaseKeepAlive renews leases, and responds in the order of the requests. A lease that no longer
 // exists has a TTL of 0.
 //
-// If any renewal in flight finds this node unavailable, the stream ends without waiting for earlier
-// renewals, because clientv3 tries another node only when the stream ends.
+// If any renewal in flight fails because this node is unavailable, the stream ends without waiting
+// for earlier renewals, because a client tries another node only when the stream ends.
 func (s leaseService) LeaseKeepAlive(
 	stream grpc.BidiStreamingServer[pb.LeaseKeepAliveRequest, pb.LeaseKeepAliveResponse],
 ) error {
@@ -117,6 +130,7 @@ func isUnavailable(err error) bool { return status.Code(Error(err)) == codes.Una
 // receiveKeepAlives starts a renewal for each request. cancel aborts all renewals in flight.
 func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.CancelCauseFunc,
 	stream pb.Lease_LeaseKeepAliveServer, renewals chan<- *renewal) error {
+	caller := etcdcaller.FromContext(ctx)
 	for {
 		q, err := stream.Recv()
 		if errors.Is(err, io.EOF) {
@@ -132,8 +146,8 @@ func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.Canc
 		if !s.enqueueRenewal(renewals, r, ctx.Done()) {
 			return ctx.Err()
 		}
-		s.start(func() {
-			if r.response, r.err = s.renew(ctx, q.ID); isUnavailable(r.err) {
+		s.startRenewal(ctx, func() {
+			if r.response, r.err = s.renew(ctx, caller, q.ID); isUnavailable(r.err) {
 				cancel(r.err)
 			}
 			close(r.done)
@@ -141,10 +155,31 @@ func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.Canc
 	}
 }
 
+// startRenewal runs renew in a new goroutine. Without memory for one it runs renew itself, which
+// delays the stream's later keep-alives, but refuses none.
+func (s leaseService) startRenewal(ctx context.Context, renew func()) {
+	release := func() {}
+	if n, ok := s.node.(renewalReserver); ok {
+		release = n.ReserveRenewal(ctx)
+	}
+	if release == nil {
+		renew()
+		return
+	}
+	s.start(func() {
+		defer release()
+		renew()
+	})
+}
+
 // renew executes one keep-alive.
-func (s leaseService) renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error) {
+func (s leaseService) renew(ctx context.Context, c etcdcaller.Caller, id int64) (*pb.LeaseKeepAliveResponse, error) {
 	if id > 0 {
-		reply, err := s.propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: uint64(id)}, 0)
+		var reply cluster.Reply
+		err := s.retryFor(ctx, c, renewalTimeout, func() (err error) {
+			reply, err = s.propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: uint64(id)}, 0)
+			return err
+		})
 		switch reason := reasonOf(err); {
 		case err == nil:
 			// The header has the revision at which the lease was renewed, because at a later one

@@ -200,7 +200,7 @@ func TestIndexAgreesWithReadingTheQueue(t *testing.T) {
 			"compare": func(t *rapid.T) {
 				// Of several predecessors with one create revision, any will do.
 				view := func(s *service) (all []any) {
-					leader, revision, err := electionService{service: s}.findLeader(ctx, name)
+					leader, revision, err := electionService{service: s}.findLeader(ctx, name, leaderTimeout)
 					all = append(all, leader, revision, err)
 					for _, own := range []string{"q/1", "q/2", "q/3", "q/4"} {
 						item, _, _ := n.machine.Get([]byte(own))
@@ -234,7 +234,7 @@ func TestIndexesOfANodeAreBounded(t *testing.T) {
 	for keys := 0; keys < indexBaseBytes/indexKeyBytes; keys += step {
 		fill(keys, keys+step)
 		for _, name := range names {
-			leader, _, err := electionService{service: s}.findLeader(t.Context(), name)
+			leader, _, err := electionService{service: s}.findLeader(t.Context(), name, leaderTimeout)
 			require.NoError(t, err)
 			require.Equal(t, "a/a/a/a/0", string(leader.Key))
 			require.LessOrEqual(t, s.queues.bytes, indexBaseBytes+len(names)*indexCallBytes)

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
@@ -19,15 +20,14 @@ import (
 
 // A lock or an election is a queue of keys, the same as in clientv3's package concurrency: each
 // participant writes NAME/LEASE, and the key with the lowest create revision holds the lock. A node
-// keeps only a cache of that order, so a waiter can continue on any node.
+// keeps only a cache of that order.
+//
+// No client library repeats a call of these services. So once a call may have written its key, it
+// outlasts any outage or overload: the key of a failed call would win without its caller knowing.
 
 const (
 	// defaultLeaseSeconds is the TTL of the lease that is granted for a request without one.
 	defaultLeaseSeconds = 60
-	// retryTimeout is how long a waiter repeats a step that fails during an election or an
-	// overload, and retryInterval is the pause between its attempts.
-	retryTimeout  = 3 * time.Second
-	retryInterval = 100 * time.Millisecond
 	// queueKeyBytes is the memory that reading a queue needs for each key.
 	queueKeyBytes = 128
 )
@@ -52,7 +52,6 @@ type waiter struct {
 	*service
 	name, key []byte
 	lease     int64
-	anonymous bool   // the lease was granted for this call, so a retry cannot reuse the key
 	existed   bool   // an earlier call has created the key
 	written   uint64 // the store's revision of this call's write
 	created   uint64 // the key's create revision; set by wait
@@ -75,7 +74,7 @@ func (s *service) leaseOrDefault(ctx context.Context, lease int64) (int64, error
 // client has abandoned, from deleting the key after this call has reported the lock; see dequeue.
 func (s *service) enqueue(ctx context.Context, name []byte, lease int64, value []byte,
 	keepValue bool) (*waiter, error) {
-	w := &waiter{service: s, name: name, anonymous: lease == 0}
+	w := &waiter{service: s, name: name}
 	var err error
 	if w.lease, err = s.leaseOrDefault(ctx, lease); err != nil {
 		return nil, err
@@ -95,20 +94,25 @@ func (s *service) enqueue(ctx context.Context, name []byte, lease int64, value [
 		}}
 	}
 	// The outcome is needed even if the client cancels, since the key must then be removed.
-	reply, err := s.propose(context.WithoutCancel(ctx), command, len(w.key)+len(value))
+	size := len(w.key) + len(value)
+	reply, err := s.propose(context.WithoutCancel(ctx), command, size)
+	if reasonOf(err) == outcome.ReasonOutcomeUnknown {
+		if second, secondErr := s.proposeIdempotent(ctx, command, size); secondErr == nil {
+			reply, err = second, nil
+		}
+	}
 	w.written, w.existed = reply.Result.Revision, reply.Result.Existed || keepValue && reply.Result.Branch == 0
 	return w, err
 }
 
 // wait returns a revision at which the waiter's key is the first of its queue. If it fails, it
-// removes the key, unless the fault is this node's and the client can continue on another.
+// removes the key, also if this node is stopping.
 func (w *waiter) wait(ctx context.Context) (revision uint64, err error) {
 	if n, ok := w.node.(requestReleaser); ok {
 		n.ReleaseRequest(ctx)
 	}
 	defer w.queues.retain(w.name)()
-	detached := context.WithoutCancel(ctx)
-	predecessor, revision, err := w.findPredecessor(detached)
+	predecessor, revision, err := w.findPredecessor(context.WithoutCancel(ctx))
 	if predecessor == nil && w.existed {
 		// The lease may have held the lock before this call, so the key must stay in any case.
 		return revision, err
@@ -122,8 +126,8 @@ func (w *waiter) wait(ctx context.Context) (revision uint64, err error) {
 	if ctx.Err() != nil {
 		err = status.FromContextError(ctx.Err()).Err()
 	}
-	if err != nil && err != errSessionExpired && (w.anonymous || !isUnavailable(err)) {
-		w.dequeue(detached)
+	if err != nil && err != errSessionExpired {
+		w.dequeue(ctx)
 	}
 	return revision, err
 }
@@ -132,7 +136,7 @@ func (w *waiter) wait(ctx context.Context) (revision uint64, err error) {
 // which it read that. A nil key without an error means that the waiter holds the lock, for
 // which findPredecessor may have called rewrite.
 func (w *waiter) findPredecessor(ctx context.Context) (key []byte, revision uint64, err error) {
-	queue, err := w.readQueue(ctx, w.name, w.key)
+	queue, err := w.readQueue(ctx, w.name, w.key, noTimeout)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -165,7 +169,7 @@ func (w *waiter) findPredecessor(ctx context.Context) (key []byte, revision uint
 // rewrite makes this call the last one that has written the key. Before it reports the lock, that
 // disables a dequeue that another call with the same lease may have proposed.
 func (w *waiter) rewrite(ctx context.Context) error {
-	reply, err := w.propose(context.WithoutCancel(ctx), &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
+	reply, err := w.proposeIdempotent(ctx, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
 		Compares: []kv.Compare{{Key: w.key, Target: kv.CompareCreateRevision, Relation: kv.Equal, Number: w.created}},
 		Then:     []kv.Op{{Kind: kv.OpPut, Key: w.key, KeepValue: true, KeepLease: true}},
 	}}, len(w.key))
@@ -175,28 +179,36 @@ func (w *waiter) rewrite(ctx context.Context) error {
 	return err
 }
 
-// dequeue deletes the waiter's key, unless a later call has written it. If that fails, the key
-// stays until its lease expires.
+// dequeue deletes the waiter's key, unless a later call has written it. If this node stops
+// without a quorum, the key stays until its lease expires.
 func (w *waiter) dequeue(ctx context.Context) {
-	_ = w.retry(ctx, func() error {
-		_, err := w.propose(ctx, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
-			Compares: []kv.Compare{{Key: w.key, Target: kv.CompareModRevision, Relation: kv.Equal, Number: w.written}},
-			Then:     []kv.Op{{Kind: kv.OpDelete, Key: w.key}},
-		}}, len(w.key))
+	_, _ = w.proposeIdempotent(ctx, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
+		Compares: []kv.Compare{{Key: w.key, Target: kv.CompareModRevision, Relation: kv.Equal, Number: w.written}},
+		Then:     []kv.Op{{Kind: kv.OpDelete, Key: w.key}},
+	}}, len(w.key))
+}
+
+// proposeIdempotent repeats a command until its outcome is known, even after the client has left.
+func (s *service) proposeIdempotent(ctx context.Context, c *kv.Command, bytes int) (reply cluster.Reply, err error) {
+	ctx = context.WithoutCancel(ctx)
+	err = s.retry(ctx, noTimeout, func() (err error) {
+		reply, err = s.propose(ctx, c, bytes)
 		return err
 	})
+	return reply, err
 }
 
 // readQueue reads keys of a lock or an election linearizably: at least own and the key before it,
 // or the first key if own is nil. It checks the access list again, which may have changed during a
-// wait. Unlike readRange it holds no reservation afterwards.
-func (s *service) readQueue(ctx context.Context, name, own []byte) (queue kv.RangeResult, err error) {
+// wait. Unlike readRange it holds no reservation afterwards. timeout is that of retry.
+func (s *service) readQueue(ctx context.Context, name, own []byte,
+	timeout time.Duration) (queue kv.RangeResult, err error) {
 	var r kv.Range
 	r.Key, r.End = queueRange(name)
 	if err := s.node.Permit(ctx, &pb.RangeRequest{Key: r.Key, RangeEnd: r.End}); err != nil {
 		return queue, err
 	}
-	err = s.retry(ctx, func() error {
+	err = s.retry(ctx, timeout, func() error {
 		if err := s.node.Linearize(ctx); err != nil {
 			return err
 		}
@@ -242,9 +254,11 @@ func (s *service) readIndexed(name, own []byte) (queue kv.RangeResult, ok bool) 
 
 // follow calls visit with each change of a watch and the revision of its batch, until visit returns
 // false. It also returns nil if changes have been compacted: the caller must read the keys again.
+// The watch stays on this node through an outage.
 func (s *service) follow(ctx context.Context, r watch.Request, visit func(*kv.Change, uint64) bool) error {
+	r.Local = true
 	var changes Watcher
-	err := s.retry(ctx, func() (err error) {
+	err := s.retry(ctx, noTimeout, func() (err error) {
 		changes, err = s.node.Watch(ctx, r)
 		return err
 	})
@@ -266,23 +280,4 @@ func (s *service) follow(ctx context.Context, r watch.Request, visit func(*kv.Ch
 		return nil
 	}
 	return err
-}
-
-// retry repeats an idempotent step for up to retryTimeout, while its failure may be temporary.
-func (s *service) retry(ctx context.Context, step func() error) error {
-	for began := s.now(); ; {
-		err := step()
-		if !isResumable(err) || s.now().Sub(began) > retryTimeout {
-			return err
-		}
-		pause, cancel := s.withTimeout(ctx, retryInterval)
-		_, _, draining := receive(s, pause.Done(), s.node.Draining())
-		cancel()
-		switch {
-		case ctx.Err() != nil:
-			return status.FromContextError(ctx.Err()).Err()
-		case draining:
-			return rpctypes.ErrGRPCStopped
-		}
-	}
 }

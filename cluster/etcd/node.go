@@ -3,13 +3,10 @@ package etcd
 import (
 	"context"
 	"hash/fnv"
-	"slices"
 	"sync/atomic"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/metadata"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
@@ -148,13 +145,6 @@ func (s *service) noteAcknowledged(revision uint64) {
 	}
 }
 
-// requiresLeader reports whether the client has set etcd's require-leader flag: it prefers an error
-// to waiting on a node without a leader.
-func requiresLeader(ctx context.Context) bool {
-	return slices.Contains(metadata.ValueFromIncomingContext(ctx, rpctypes.MetadataRequireLeaderKey),
-		rpctypes.MetadataHasLeader)
-}
-
 // requiredDataVersion is the version of the replicated state that supports etcd's features: older
 // revisions, leases, and values as large as etcd accepts.
 const requiredDataVersion = 3
@@ -166,9 +156,9 @@ func (s *service) upgradeDataVersion(ctx context.Context) error {
 		return nil
 	}
 	// Proposing any command that needs requiredDataVersion makes the leader upgrade the state. This
-	// keep-alive, for a lease that is not expected to exist, has no other purpose.
-	if _, err := s.node.Propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: kv.LeaseIDMax}, 0); err != nil &&
-		reasonOf(err) != outcome.ReasonLeaseNotFound {
+	// transaction has no other effect. A keep-alive would not wait out an outage.
+	upgrade := &kv.Txn{Compares: []kv.Compare{{Key: []byte{0}, Target: kv.CompareLease}}}
+	if _, err := s.node.Propose(ctx, &kv.Command{Kind: kv.Transaction, Txn: upgrade}, 0); err != nil {
 		return err
 	}
 	return s.node.Linearize(ctx) // wait until this node has applied the switch

@@ -10,10 +10,10 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/metadata"
 
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/internal/lib/etcdcaller"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -28,6 +28,7 @@ type watchService struct {
 type watchStream struct {
 	*service
 	ctx    context.Context
+	caller etcdcaller.Caller
 	fail   context.CancelCauseFunc // ends the stream
 	stream grpc.BidiStreamingServer[pb.WatchRequest, pb.WatchResponse]
 
@@ -51,7 +52,10 @@ type subscription struct {
 func (s watchService) Watch(stream grpc.BidiStreamingServer[pb.WatchRequest, pb.WatchResponse]) error {
 	ctx, fail := context.WithCancelCause(stream.Context())
 	defer fail(nil)
-	w := &watchStream{service: s.service, ctx: ctx, fail: fail, stream: stream, open: map[int64]*subscription{}}
+	w := &watchStream{
+		service: s.service, ctx: ctx, caller: etcdcaller.FromContext(ctx), fail: fail, stream: stream,
+		open: map[int64]*subscription{},
+	}
 	w.watches = NewWatches(w)
 	w.watches.fragmentBytes = s.knobs.EtcdFragmentBytes
 	s.start(w.receiveRequests)
@@ -122,13 +126,18 @@ func (w *watchStream) create(q *pb.WatchCreateRequest) {
 		return
 	}
 	ctx, cancel := context.WithCancel(w.ctx)
-	changes, after, err := w.subscribe(ctx, q)
+	var changes Watcher
+	var after uint64
+	err := w.retryFor(ctx, w.caller, noTimeout, func() (err error) {
+		changes, after, err = w.subscribe(ctx, q)
+		return err
+	})
 	one := &subscription{watcher: changes, cancel: cancel, ready: make(chan struct{}, 1)}
 	if err != nil {
 		cancel()
 	}
 	switch {
-	case isResumable(err):
+	case isResumable(err), err == rpctypes.ErrGRPCStopped:
 		w.fail(w.interruptionError(err))
 		return
 	case err != nil && reasonOf(err) != outcome.ReasonCompacted:
@@ -170,8 +179,8 @@ func (w *watchStream) subscribe(ctx context.Context, q *pb.WatchCreateRequest) (
 		return nil, 0, err
 	}
 	r := WatchRequest(q)
-	r.Local = staysOnNode(ctx)
-	if r.Local {
+	r.Local = w.caller.StaysOnNode()
+	if r.Local && r.From == 0 {
 		// Without a quorum the watch begins at this node's revision, as in etcd. An error would end
 		// the stream's other watches, and waiting would hold up its later requests.
 		_ = w.node.Linearize(ctx)
@@ -188,24 +197,6 @@ func (w *watchStream) subscribe(ctx context.Context, q *pb.WatchCreateRequest) (
 	return changes, first.Revision, nil
 }
 
-// staysOnNode reports whether a client keeps its watches while the node has no leader or lags. Many
-// clients never resume a stream that has ended. clientv3, which sends its version, does resume, and
-// may reach a node that has the changes.
-func staysOnNode(ctx context.Context) bool {
-	isClientv3 := len(metadata.ValueFromIncomingContext(ctx, rpctypes.MetadataClientAPIVersionKey)) > 0
-	return !isClientv3 && !requiresLeader(ctx)
-}
-
-// isResumable reports whether a watch that failed can resume on another node, or on this one later.
-func isResumable(err error) bool {
-	switch reasonOf(err) {
-	case outcome.ReasonNoLeader, outcome.ReasonStopping, outcome.ReasonNotLeader, outcome.ReasonDeadline,
-		outcome.ReasonOverloaded, outcome.ReasonSuperseded, outcome.ReasonOutcomeUnknown:
-		return true
-	}
-	return false
-}
-
 // interruptionError returns the error that ends a stream whose watches should resume on another
 // node. That is etcd's "server stopped", unless the node is overloaded, or has no leader and the
 // client has set require-leader. Other clients must not get "no leader", because clientv3 then
@@ -214,7 +205,7 @@ func (w *watchStream) interruptionError(err error) error {
 	switch reason := reasonOf(err); {
 	case reason == outcome.ReasonOverloaded:
 		return errWatchOverloaded
-	case reason == outcome.ReasonNoLeader && requiresLeader(w.ctx):
+	case reason == outcome.ReasonNoLeader && w.caller.RequiresLeader:
 		return rpctypes.ErrGRPCNoLeader
 	}
 	return rpctypes.ErrGRPCStopped

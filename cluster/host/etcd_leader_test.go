@@ -19,6 +19,10 @@ func requiringLeader(ctx context.Context) context.Context {
 	return metadata.AppendToOutgoingContext(ctx, rpctypes.MetadataRequireLeaderKey, rpctypes.MetadataHasLeader)
 }
 
+func asClientv3(ctx context.Context) context.Context {
+	return metadata.AppendToOutgoingContext(ctx, rpctypes.MetadataClientAPIVersionKey, "3.7")
+}
+
 // withoutQuorum starts two nodes and kills the second. It returns once the first refuses requests
 // of Lockstep's own API for want of a leader.
 func withoutQuorum(t *testing.T, change func(*Config)) (*group, etcdClient) {
@@ -98,22 +102,40 @@ func TestEtcdRequestsWaitForALeader(t *testing.T) {
 	})
 }
 
+// repeatedCalls returns the calls that clientv3 repeats on another node.
+func repeatedCalls(ctx context.Context, c etcdClient) map[string]func() error {
+	return map[string]func() error{
+		"get":     func() error { return errorOf(c.Range(ctx, &pb.RangeRequest{Key: []byte("k")})) },
+		"range":   func() error { return errorOf(c.Range(ctx, &pb.RangeRequest{Key: []byte("a"), RangeEnd: []byte("z")})) },
+		"members": func() error { return errorOf(c.MemberList(ctx, &pb.MemberListRequest{Linearizable: true})) },
+		"grant":   func() error { return errorOf(c.LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: 5})) },
+		"revoke":  func() error { return errorOf(c.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: 1})) },
+		"ttl":     func() error { return errorOf(c.LeaseTimeToLive(ctx, &pb.LeaseTimeToLiveRequest{ID: 1})) },
+		"leases":  func() error { return errorOf(c.LeaseLeases(ctx, &pb.LeaseLeasesRequest{})) },
+	}
+}
+
+func TestOtherClientsWaitForALeaderWhereClientv3DoesNot(t *testing.T) {
+	g, c := withoutQuorum(t, withoutRequestTimeout)
+	calls, results := repeatedCalls(testContext(t), c), make(chan error)
+	for _, call := range calls {
+		go func() { results <- call() }()
+	}
+	eventually(t, "all wait", func() bool { return g.members[0].host.queue.unanswered() == len(calls) })
+	g.members[1].start()
+	for range calls {
+		if err := <-results; err != nil {
+			require.ErrorIs(t, err, rpctypes.ErrGRPCLeaseNotFound)
+		}
+	}
+}
+
 // If these waited, a node that is cut off would hold a third of a client's reads.
 func TestCallsThatClientv3RepeatsDoNotWaitForALeader(t *testing.T) {
 	_, c := withoutQuorum(t, withoutRequestTimeout)
-	ctx := testContext(t)
-	began := time.Now()
-	calls := map[string]error{
-		"get":     errorOf(c.Range(ctx, &pb.RangeRequest{Key: []byte("k")})),
-		"range":   errorOf(c.Range(ctx, &pb.RangeRequest{Key: []byte("a"), RangeEnd: []byte("z")})),
-		"members": errorOf(c.MemberList(ctx, &pb.MemberListRequest{Linearizable: true})),
-		"grant":   errorOf(c.LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: 5})),
-		"revoke":  errorOf(c.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: 1})),
-		"ttl":     errorOf(c.LeaseTimeToLive(ctx, &pb.LeaseTimeToLiveRequest{ID: 1})),
-		"leases":  errorOf(c.LeaseLeases(ctx, &pb.LeaseLeasesRequest{})),
-	}
-	for name, err := range calls {
-		require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader, name)
+	calls, began := repeatedCalls(asClientv3(testContext(t)), c), time.Now()
+	for name, call := range calls {
+		require.ErrorIs(t, call(), rpctypes.ErrGRPCNoLeader, name)
 	}
 	// Load can only add to this time.
 	require.GreaterOrEqual(t, 100*time.Since(began)/time.Duration(len(calls)), 10*time.Second,

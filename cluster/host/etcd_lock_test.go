@@ -202,7 +202,7 @@ func TestWaitersCountAsWatchersAndHoldNoBudget(t *testing.T) {
 	require.NoError(t, <-second)
 }
 
-func TestLockWaitersOutliveTheirLeaderAndKeepTheirPlace(t *testing.T) {
+func TestLockWaitersOutliveTheLeaderAndLeaveWithTheirNode(t *testing.T) {
 	const requestTimeout = 2 * time.Second
 	g := newGroup(t, 3, func(c *Config) { c.Server.RequestTimeout = Duration(requestTimeout) }).withEtcd().start()
 	leader, follower, ctx := g.leader().locks(), g.follower().locks(), t.Context()
@@ -217,26 +217,62 @@ func TestLockWaitersOutliveTheirLeaderAndKeepTheirPlace(t *testing.T) {
 
 	leader.stop()
 	require.ErrorIs(t, <-second, rpctypes.ErrGRPCStopped)
+	follower.awaitDequeued(2) // as in etcd; the key would otherwise win without its caller knowing
 	g.leader()
-	second = follower.waitForLock(ctx, 2)
 	time.Sleep(requestTimeout - time.Since(began)) // the wait must outlast that timeout
 	follower.unlock(ctx, 1)
-	require.NoError(t, <-second)
-	require.Empty(t, third)
-	follower.unlock(ctx, 2)
 	require.NoError(t, <-third)
 }
 
-func TestLockWaiterWithoutAQuorumIsSentElsewhere(t *testing.T) {
-	g := newGroup(t, 3, nil).withEtcd()
+func TestLockWaitersAndObserversOutlastAnOutage(t *testing.T) {
+	g := newGroup(t, 3, func(c *Config) { c.Raft.ElectionTicks = 12 }).withEtcd()
 	network := g.withNetwork()
-	leader, follower, ctx := g.start().leader().locks(), g.follower().locks(), t.Context()
-	leader.grantLeases(ctx, 2)
+	leader, follower, ctx := g.start().leader().locks(), g.follower().locks(), testContext(t)
+	leader.grantLeases(ctx, 4)
 	require.NoError(t, leader.lock(ctx, 1))
-	second := follower.waitForLock(ctx, 2)
+	observer, err := follower.Observe(asClientv3(ctx), &lockpb.LeaderRequest{Name: lockName})
+	require.NoError(t, err)
+	follower.awaitWatchers(1)
+	canceled, cancel := context.WithCancel(ctx)
+	second := follower.waitForLock(canceled, 2)
+	third := follower.waitForLock(requiringLeader(ctx), 3)
+	fourth := follower.inBackground(func() error { return errorOf(follower.campaign(asClientv3(ctx), 4, nil)) })
+	clientv3 := follower.watchThroughEtcd(asClientv3(ctx), t)
+
 	network.isolated.Store(follower.member)
-	require.ErrorIs(t, <-second, rpctypes.ErrGRPCNoLeader)
-	require.True(t, leader.isQueued(2))
+	cancel()
+	require.Equal(t, codes.Canceled, status.Code(<-second))
+	require.ErrorIs(t, errorOf(clientv3.Recv()), rpctypes.ErrGRPCStopped, "the outage is long")
+	network.isolated.Store(nil)
+
+	leader.awaitDequeued(2)
+	leader.unlock(ctx, 1)
+	require.NoError(t, <-third)
+	for _, lease := range []int64{1, 3} {
+		r, err := observer.Recv()
+		require.NoError(t, err)
+		require.Equal(t, lockKey(lease), r.Kv.Key)
+	}
+	leader.unlock(ctx, 3)
+	require.NoError(t, <-fourth)
+}
+
+// On etcd the call succeeds if its write is committed. An error would leave that key behind.
+func TestLockWhoseWriteHasAnUnknownOutcome(t *testing.T) {
+	g := newGroup(t, 3, func(c *Config) { c.Server.RequestTimeout = Duration(time.Second) }).withEtcd()
+	gates := g.withHangingDisks()
+	lease := int64(g.start().grant())
+	c, ctx := g.leader().locks(), testContext(t)
+	for _, m := range g.members {
+		gates[m.id].Lock()
+	}
+	result := make(chan error, 1)
+	go func() { result <- c.lock(ctx, lease) }()
+	c.awaitLog("method=lock reason=OUTCOME_UNKNOWN")
+	for _, m := range g.members {
+		gates[m.id].Unlock()
+	}
+	require.NoError(t, <-result)
 }
 
 func TestObserveSendsEachLeaderAndValue(t *testing.T) {

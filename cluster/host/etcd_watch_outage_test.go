@@ -8,7 +8,6 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -53,8 +52,7 @@ func TestEtcdWatchesOutlastAnOutage(t *testing.T) {
 	m, ctx := g.start().follower(), testContext(t)
 	plain := m.watchThroughEtcd(ctx, t)
 	strict := m.watchThroughEtcd(requiringLeader(ctx), t)
-	withVersion := metadata.AppendToOutgoingContext(ctx, rpctypes.MetadataClientAPIVersionKey, "3.7")
-	clientv3 := m.watchThroughEtcd(withVersion, t)
+	clientv3 := m.watchThroughEtcd(asClientv3(ctx), t)
 	own := m.watch(watch.Request{Key: []byte("w")})
 	before := plain.create(0)
 
@@ -117,8 +115,7 @@ func TestAnEtcdWatchThatFindsNoRoomSaysSo(t *testing.T) {
 		c.Server.PendingMax = 2
 	})
 	g.members[0].startWaiting(c)
-	ctx := metadata.AppendToOutgoingContext(testContext(t), rpctypes.MetadataClientAPIVersionKey, "3.7")
-	stream, err := c.Watch(ctx)
+	stream, err := c.Watch(asClientv3(testContext(t)))
 	require.NoError(t, err)
 	create := &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{Key: []byte("w")}}
 	require.NoError(t, stream.Send(&pb.WatchRequest{RequestUnion: create}))
@@ -126,4 +123,26 @@ func TestAnEtcdWatchThatFindsNoRoomSaysSo(t *testing.T) {
 	_, err = stream.Recv()
 	require.Equal(t, codes.Unavailable, status.Code(err), "clientv3 cancels its watches after other codes")
 	require.ErrorIs(t, rpctypes.Error(err), rpctypes.ErrTooManyRequests)
+}
+
+func TestAResumedWatchNeedsNoOtherNode(t *testing.T) {
+	g := newGroup(t, 3, nil).withEtcd()
+	m, ctx := g.start().follower(), testContext(t)
+	put, err := m.etcd().Put(ctx, &pb.PutRequest{Key: []byte("w")})
+	require.NoError(t, err)
+	streams := []rawWatchStream{m.watchThroughEtcd(ctx, t), m.watchThroughEtcd(asClientv3(ctx), t)}
+	eventually(t, "it keeps up", func() bool { return m.host.Status().KeepsUp })
+
+	// While the inbox is locked, the node can't begin a read.
+	m.host.queue.mu.Lock()
+	defer m.host.queue.mu.Unlock()
+	for _, s := range streams {
+		created := s.create(put.Header.Revision)
+		r, err := s.Recv()
+		require.NoError(t, err)
+		require.Equal(t, created.WatchId, r.WatchId)
+		require.Len(t, r.Events, 1)
+	}
+	changes, _ := nextChanges(t, m.watch(watch.Request{Key: []byte("w"), From: m.host.Machine().Revision()}), 1)
+	require.Len(t, changes, 1)
 }

@@ -42,6 +42,18 @@ func newWatchDispatcher(max int) *watchDispatcher {
 	}
 }
 
+// sources returns the published membership in the form that watch.Resume.Check takes.
+func (w *watchDispatcher) sources() (members []watch.Source, removed []uint64) {
+	membership := w.membership.Load()
+	if membership == nil {
+		return nil, nil
+	}
+	for _, m := range membership.Members {
+		members = append(members, watch.Source{Node: cluster.NodeNumber(m.ID), Instance: m.Instance})
+	}
+	return members, cluster.NodeNumbers(membership.Removed)
+}
+
 // cancelAllUnready cancels the watches that need contact with the cluster, which the node has lost.
 func (w *watchDispatcher) cancelAllUnready() {
 	if w.needsContact.Swap(false) {
@@ -153,9 +165,8 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 			return nil, err
 		}
 	}
-	if !r.Local {
-		// Even a watch from a given revision needs a linearizable read first: this node may not yet
-		// have applied the command that turns on the MVCC history, from which watches are served.
+	members, removed := h.watches.sources()
+	if r.NeedsRead(h.Machine(), h.status.Load().KeepsUp, members, removed) {
 		if err := h.submitForWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
 			return nil, err
 		}
@@ -191,12 +202,8 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 // current.
 func (h *Host) checkResume(ctx context.Context, r watch.Resume) error {
 	check := func() error {
-		membership := h.watches.membership.Load()
-		members := make([]watch.Source, len(membership.Members))
-		for i, m := range membership.Members {
-			members[i] = watch.Source{Node: cluster.NodeNumber(m.ID), Instance: m.Instance}
-		}
-		return r.Check(members, cluster.NodeNumbers(membership.Removed), h.Machine().Revision())
+		members, removed := h.watches.sources()
+		return r.Check(members, removed, h.Machine().Revision())
 	}
 	if check() == nil {
 		return nil

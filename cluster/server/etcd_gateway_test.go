@@ -450,7 +450,7 @@ func TestTheGatewayReservesTheDecodedSizeOfARequest(t *testing.T) {
 	_, g := startWithEtcd(t, nil)
 	reserved := make(chan int64, 1)
 	g.node.answerBy(func(r *Request) (cluster.Reply, bool) {
-		if r.Command.Kind == kv.Transaction {
+		if r.Command.Kind == kv.Transaction && len(r.Command.Txn.Then) > 0 {
 			reserved <- g.Arriving.Usage().Bytes
 		}
 		return cluster.Reply{}, false

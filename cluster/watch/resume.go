@@ -51,8 +51,8 @@ type Resume struct {
 }
 
 // Check returns ErrOtherCluster if the watch cannot have begun on this cluster, given the cluster's
-// members, the nodes of which an instance was removed or replaced, and its newest revision. The
-// caller must get these after a linearizable read, or a lagging node would look like a new cluster.
+// members, the nodes of which an instance was removed or replaced, and its newest revision. A
+// lagging node can look like a new cluster, so refuse a watch only after a linearizable read.
 func (r Resume) Check(members []Source, removed []uint64, newest uint64) error {
 	if r.Seen > newest {
 		return fmt.Errorf("%w: the watch had reached revision %d, and the store is at revision %d",

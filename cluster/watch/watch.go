@@ -27,8 +27,29 @@ type Request struct {
 	// on another cluster.
 	Resume Resume
 	// Local makes the watch follow this node's state, however far that lags. It starts without a
-	// linearizable read, and UnreadyTimeout does not end it. The state must have a history already.
+	// linearizable read, and UnreadyTimeout does not end it.
 	Local bool
+}
+
+// NeedsRead reports whether a node must do a linearizable read, and then Resume.Check, before it
+// starts the watch. keepsUp is that of cluster.Status; members and removed are as for Resume.Check.
+//
+// A watch from a given revision gets the same changes however far its node lags, so resuming one
+// usually needs no round trip between nodes. A watch from now always reads, since a program may
+// rely on not seeing its earlier writes.
+func (r *Request) NeedsRead(m *kv.Machine, keepsUp bool, members []Source, removed []uint64) bool {
+	switch {
+	case Enabling(m) != nil: // the read waits until this node has applied that command
+		return true
+	case r.Local:
+		return false
+	case !keepsUp, m.Released(): // the read waits out an election, or sends the client elsewhere
+		return true
+	case r.From == 0, r.From > m.Revision()+1:
+		return true
+	}
+	// A lagging node may wrongly refuse a watch of its own cluster, but accepts none of another.
+	return r.Resume.Check(members, removed, m.Revision()) != nil
 }
 
 // Enabling returns the command that must be applied before watches work, or nil if they work

@@ -46,6 +46,9 @@ type Clients struct {
 	// Kubernetes does. EtcdWatchers is the number that watch as etcd's clients do.
 	Controllers  int `yaml:"controllers,omitempty"`
 	EtcdWatchers int `yaml:"etcd_watchers,omitempty"`
+	// EtcdSessions is the number of etcd's clients that keep a lease alive, observe an election and
+	// wait for a lock, and never repeat a call or reopen a stream.
+	EtcdSessions int `yaml:"etcd_sessions,omitempty"`
 	// Commands is the grammar of the operations with the action Command.
 	Commands Commands `yaml:"commands,omitempty"`
 }
@@ -64,6 +67,8 @@ func (c *Clients) validate() error {
 		return fmt.Errorf("%d controllers; up to %d", c.Controllers, ClientsMax)
 	case c.EtcdWatchers < 0 || c.EtcdWatchers > WatchersMax:
 		return fmt.Errorf("%d etcd_watchers; up to %d", c.EtcdWatchers, WatchersMax)
+	case c.EtcdSessions < 0 || c.EtcdSessions > ClientsMax:
+		return fmt.Errorf("%d etcd_sessions; up to %d", c.EtcdSessions, ClientsMax)
 	case c.PaddingEvery < 0:
 		return fmt.Errorf("padding for every %dth value; at least 0", c.PaddingEvery)
 	case c.Padding < 0 || c.Padding > PaddingMax:

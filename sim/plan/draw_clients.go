@@ -173,6 +173,7 @@ func (d *generator) drawEtcdClients() {
 		return
 	}
 	c.Controllers, c.EtcdWatchers = pick(s, 1, 2, 4), pick(s, 1, 2)
+	c.EtcdSessions = pick(d.fork("etcd sessions"), 0, 2, 3)
 	for _, part := range []*bool{&e.Reads, &e.Writes, &e.Txns, &e.Leases, &e.Locks, &e.Admin} {
 		*part = s.Below(2) == 0
 	}

@@ -1,7 +1,7 @@
 # With the bug broken-forward-refused of sim/bugs (a request whose connection broke after it was sent is refused, and so sent again)
 # this run fails the check "forward".
 version: 1
-seed: 6
+seed: 9
 profile: standard
 nodes: 5
 spares: 2

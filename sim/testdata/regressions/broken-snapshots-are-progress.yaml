@@ -1,7 +1,7 @@
 # With the bug broken-snapshots-are-progress of sim/bugs (a leader stays while each transfer of a snapshot breaks off after its first bytes)
 # this run fails the check "liveness".
 version: 1
-seed: 916
+seed: 920
 profile: standard
 nodes: 3
 spares: 1

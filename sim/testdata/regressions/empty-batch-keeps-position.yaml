@@ -1,7 +1,7 @@
 # With the bug empty-batch-keeps-position of sim/bugs (the Go client's watch position ignores batches without changes)
 # this run fails the check "watch".
 version: 1
-seed: 39
+seed: 52
 profile: standard
 nodes: 3
 safety: 14s

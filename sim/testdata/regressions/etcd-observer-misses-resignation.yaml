@@ -1,7 +1,7 @@
 # With the bug etcd-observer-misses-resignation of sim/bugs (Observe does not notice that the leader's key is deleted, and never sends the next leader)
 # this run fails the check "etcd".
 version: 1
-seed: 40
+seed: 43
 profile: etcd
 nodes: 2
 safety: 10.63s

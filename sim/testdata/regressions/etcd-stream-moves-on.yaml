@@ -1,7 +1,7 @@
 # With the bug etcd-stream-moves-on of sim/bugs (each message of a RangeStream is read at the newest revision)
 # this run fails the check "etcd".
 version: 1
-seed: 58
+seed: 59
 profile: standard
 nodes: 3
 spares: 1

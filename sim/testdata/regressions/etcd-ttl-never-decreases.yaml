@@ -1,7 +1,7 @@
 # With the bug etcd-ttl-never-decreases of sim/bugs (LeaseTimeToLive reports the granted TTL as the remaining time)
 # this run fails the check "etcd".
 version: 1
-seed: 225
+seed: 322
 profile: standard
 nodes: 1
 safety: 2.716817s

@@ -1,7 +1,7 @@
 # With the bug etcd-txn-reads-locally of sim/bugs (a transaction that only reads is evaluated without asking a quorum)
 # this run fails the check "etcd".
 version: 1
-seed: 1
+seed: 2
 profile: etcd
 nodes: 1
 spares: 1

@@ -1,7 +1,7 @@
 # With the bug etcd-watch-canceled-without-leader of sim/bugs (a node without a leader cancels a watch of etcd permanently, instead of ending the stream so that it resumes)
 # this run fails the check "watch".
 version: 1
-seed: 369
+seed: 383
 profile: standard
 nodes: 3
 safety: 13s

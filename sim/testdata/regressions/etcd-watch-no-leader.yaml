@@ -1,7 +1,7 @@
 # With the bug etcd-watch-no-leader of sim/bugs (etcd's watch streams end with "no leader" even if the client has not set require-leader)
 # this run fails the check "etcd".
 version: 1
-seed: 6
+seed: 18
 profile: standard
 nodes: 1
 safety: 0s

@@ -1,7 +1,7 @@
 # With the bug floor-ends-connected-watches of sim/bugs (the store forgets changes below the floor that the hub has not read yet)
 # this run fails the check "watch".
 version: 1
-seed: 27
+seed: 59
 profile: standard
 nodes: 2
 safety: 10s

@@ -1,7 +1,7 @@
 # With the bug read-round-outlives-leader of sim/bugs (after a change of leader, reads wait for the round that went to the old one)
 # this run fails the check "panic".
 version: 1
-seed: 4
+seed: 5
 profile: standard
 nodes: 4
 safety: 14.013s

@@ -1,7 +1,7 @@
 # With the bug replay-passes-commit of sim/bugs (a node that replays a long log also applies the entries that it does not know to be committed)
 # this run fails the check "panic".
 version: 1
-seed: 4
+seed: 5
 profile: standard
 nodes: 5
 safety: 16.58485s

@@ -1,7 +1,7 @@
 # With the bug retry-reads-intermediate-state of sim/bugs (the retry of a transaction repeats a read without the transaction's earlier writes)
 # this run fails the check "answer".
 version: 1
-seed: 124
+seed: 125
 profile: standard
 nodes: 3
 safety: 10s

@@ -1,7 +1,7 @@
 # With the bug unchanged-key-cannot-resume of sim/bugs (a watch of one key can't resume after the history has passed it, though the key is unchanged)
 # this run fails the check "watch, under seed 80".
 version: 1
-seed: 107
+seed: 116
 profile: standard
 nodes: 2
 spares: 2

@@ -1,7 +1,7 @@
 # With the bug wait-restarts of sim/bugs (each new write restarts the wait of its batch)
 # this run fails the check "panic".
 version: 1
-seed: 1169
+seed: 1172
 profile: standard
 nodes: 2
 spares: 1

@@ -1,33 +1,56 @@
 # With the bug writes-stop-leases of sim/bugs (the entries with clients' writes add no time, so leases stand still while clients write)
 # this run fails the check "lease".
 version: 1
-seed: 1
-profile: etcd
-nodes: 1
-safety: 0s
+seed: 4
+profile: standard
+nodes: 3
+safety: 35s
 liveness: 60s
 node:
   tick: 100ms
-  election_ticks: 3
+  election_ticks: 5
   heartbeat_ticks: 1
-  request_ticks: 50
+  request_ticks: 100
+  entry_bytes: 46400
+  message_bytes: 43664
+  inflight_bytes: 696000
   snapshot_entries: 1000
   tail_entries: 1000
-  segment_bytes: 65536
+  segment_bytes: 16384
+  history_bytes: 2000
+  avoid_slow_nodes: true
+  founding_version: 4
+  knobs:
+    probe_bytes: 256
+    forward_packet_bytes: 1024
 network:
-  latency_min: 1ms
+  latency_min: 50us
   latency_max: 1ms
   ordered: true
+  connections: true
 disk:
-  sync_min: 1ms
-  sync_max: 1ms
+  sync_min: 100us
+  sync_max: 2ms
 clients:
   count: 1
-  pipeline: 1
+  pipeline: 8
   sessions: false
-  attempt: 2s
-  deadline: 3s
-  etcd_watchers: 1
+  attempt: 10s
+  deadline: 10s
+  padding: 2000
+  forward: true
+  doubling: true
+load:
+  at: 3s
+  every: 50ms
+  burst: 1
+  timeout: 5s
+  bystander: true
+  wait: 9.5s
+  at_follower: true
+  lease: 10s
+  keep_alive_time: 2s
+  capacity: 10
 faults: []
 operations:
-  - {at: 0s, client: 1, do: put, key: k1, number: 1, keyed: true}
+  - {at: 2s, client: 1, do: transfer, node: 1, number: 1}

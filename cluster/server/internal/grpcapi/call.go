@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -39,6 +40,7 @@ type callState struct {
 	hasTurn   atomic.Bool   // see enterGate
 	complete  atomic.Bool   // all of the call has arrived in one frame
 
+	methodName  string                     // without its service, such as "Range"
 	etcdMetrics *service.EtcdMethodMetrics // nil for a call of another API
 
 	next receivedMessage // the message that the handler is receiving
@@ -117,7 +119,7 @@ func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context,
 	c := &callState{
 		Context: ctx, s: s, conn: f, stream: f.lastOpened, method: k,
 		transport: service.TransportOf(info.FullMethodName), began: time.Now(), headers: info.Header, awaiting: true,
-		etcdMetrics: s.Metrics.Etcd.Method(k, info.FullMethodName),
+		methodName: path.Base(info.FullMethodName), etcdMetrics: s.Metrics.Etcd.Method(k, info.FullMethodName),
 	}
 	budget := s.Arriving
 	if k.IsPublic() {

@@ -1,17 +1,17 @@
 package grpcapi
 
 import (
-	"slices"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/lib/etcdcaller"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 )
 
 // This file decides what a call of etcd's API does on a node without a leader. With etcd's
-// require-leader flag it fails. Without the flag it waits, unless clientv3 repeats it elsewhere.
+// require-leader flag it fails. Package etcdcaller says which other calls wait.
 
 // leaderlessStreamMax is how long a stream with the require-leader flag outlives the leader. It is
 // longer than a new call waits, because clientv3 cancels all watches of a stream that ends.
@@ -21,33 +21,16 @@ const leaderlessStreamMax = 2 * time.Second
 // attempts, which would otherwise take less than 3 s, and so not outlast a short outage.
 const noLeaderDelay = 100 * time.Millisecond
 
-// isRepeated reports whether clientv3 repeats the unary call on its next endpoint after
-// UNAVAILABLE. It repeats no put, delete or transaction, not even one that only reads.
-func (c *callState) isRepeated() bool {
-	switch c.method {
-	case service.MethodRange, service.MethodMembers, service.MethodGrantLease, service.MethodRevokeLease,
-		service.MethodGetLease, service.MethodListLeases:
-		return true
-	}
-	return false
-}
-
-// requiresLeader reports whether the client has set etcd's require-leader flag.
-func (c *callState) requiresLeader() bool {
-	return slices.Contains(c.headers[rpctypes.MetadataRequireLeaderKey], rpctypes.MetadataHasLeader)
-}
+func (c *callState) etcdCaller() etcdcaller.Caller { return etcdcaller.FromMetadata(c.headers) }
 
 // waitsForLeader reports whether the call's writes and reads wait for a leader until their timeout.
-// Those of etcd's clients do, except for watches, keep-alives and repeated calls: if only this node
-// is cut off, a refusal takes them to another node.
 func (c *callState) waitsForLeader() bool {
-	return c.transport == service.OverEtcd && c.method != service.MethodWatches &&
-		c.method != service.MethodKeepAlive && !c.isRepeated() && !c.requiresLeader()
+	return c.transport == service.OverEtcd && c.etcdCaller().WaitsForLeader(c.methodName)
 }
 
 // delayRefusal waits for noLeaderDelay if err refuses a repeated call for want of a leader.
 func (c *callState) delayRefusal(err error) {
-	if err == nil || !c.isRepeated() || etcd.Error(err) != rpctypes.ErrGRPCNoLeader {
+	if err == nil || !c.etcdCaller().Repeats(c.methodName) || etcd.Error(err) != rpctypes.ErrGRPCNoLeader {
 		return
 	}
 	select {
@@ -57,6 +40,29 @@ func (c *callState) delayRefusal(err error) {
 	}
 }
 
+// awaitFirstReadiness refuses a call of the gateway on a node that has not been ready since its
+// start. A caller that stays on its node first waits, as calls by gRPC do: see ServeEtcd.
+func (s *Server) awaitFirstReadiness(c *callState) error {
+	select {
+	case <-s.WasReady:
+		return nil
+	default:
+	}
+	if s.UnreadyReason() != "" && c.etcdCaller().StaysOnNode() {
+		select {
+		case <-s.WasReady:
+			return nil
+		case <-time.After(s.RequestTimeout):
+		case <-c.Done():
+		case <-s.Draining:
+		}
+	}
+	if s.UnreadyReason() != "" {
+		return rpctypes.ErrGRPCNoLeader
+	}
+	return nil
+}
+
 // checkLeader refuses a call with the require-leader flag if this node knows no leader.
 //
 // clientv3 cancels its watches on that refusal, and a stopping leader sends its clients to the
@@ -64,7 +70,7 @@ func (c *callState) delayRefusal(err error) {
 // for an election that has just begun, and fails at once on a node that has been without a leader
 // for longer.
 func (s *Server) checkLeader(c *callState) error {
-	if !c.requiresLeader() || s.Backend.Status().Role.Leader != 0 {
+	if !c.etcdCaller().RequiresLeader || s.Backend.Status().Role.Leader != 0 {
 		return nil
 	}
 	_, err := s.readBarrier(c, c.method)
@@ -78,7 +84,7 @@ func (s *Server) interceptEtcdStream(
 	switch c := callOf(stream.Context()); {
 	case c == nil: // a method that does not exist
 		return handle(impl, stream)
-	case !c.requiresLeader():
+	case !c.etcdCaller().RequiresLeader:
 		return s.interceptStream(impl, stream, info, handle)
 	}
 	return s.interceptStream(impl, stream, info, func(impl any, stream grpc.ServerStream) error {

@@ -40,14 +40,17 @@ func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluste
 		s.Metrics.CountFailure(service.FailInvalid)
 		return cluster.Reply{}, etcd.Invalid(s.withLongKeysAdvice(c, err))
 	}
-	if call := callOf(ctx); call.method == service.MethodKeepAlive { // each renewal has a goroutine
-		renewal := admission.Hold{Quota: s.Calls, Connection: call.hold.Connection, Urgent: true}
-		defer renewal.Close()
-		if !renewal.Grow(callBytes / 2) {
-			return cluster.Reply{}, s.fail(ctx, service.QuotaFull(s.Calls))
-		}
-	}
 	return s.execute(ctx, c, bytes)
+}
+
+// ReserveRenewal counts the goroutine of one keep-alive against the quota of calls.
+func (n etcdNode) ReserveRenewal(ctx context.Context) (release func()) {
+	hold := &admission.Hold{Quota: n.s.Calls, Connection: callOf(ctx).hold.Connection, Urgent: true}
+	if !hold.Grow(callBytes / 2) {
+		hold.Close()
+		return nil
+	}
+	return hold.Close
 }
 
 // withLongKeysAdvice adds the remedy to the error for a long key in a cluster that was upgraded

@@ -4,12 +4,12 @@ import (
 	"context"
 	"crypto/tls"
 	"net"
+	"path"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/peer"
@@ -67,20 +67,16 @@ func (s *Server) Invoke(ctx context.Context, g GatewayCall) error {
 	if k == service.MethodOther {
 		return etcd.Unimplemented(g.FullMethod)
 	}
-	select {
-	case <-s.WasReady:
-	default: // calls by gRPC don't get this far: see ServeEtcd
-		if s.UnreadyReason() != "" {
-			return rpctypes.ErrGRPCNoLeader
-		}
-	}
 	from := &peer.Peer{Addr: g.Peer, AuthInfo: frameAuthInfo{AuthInfo: authInfoOf(g.TLS)}}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	c := &callState{
 		Context: peer.NewContext(metadata.NewIncomingContext(ctx, g.Headers), from),
 		s:       s, method: k, transport: service.OverEtcd, began: time.Now(), headers: g.Headers,
-		gateway: &g, etcdMetrics: s.Metrics.Etcd.Method(k, g.FullMethod),
+		gateway: &g, methodName: path.Base(g.FullMethod), etcdMetrics: s.Metrics.Etcd.Method(k, g.FullMethod),
+	}
+	if err := s.awaitFirstReadiness(c); err != nil {
+		return err
 	}
 	s.InitHold(&c.hold, k, g.Connection)
 	defer c.hold.Close()
