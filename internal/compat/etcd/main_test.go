@@ -23,6 +23,8 @@ import (
 	"github.com/lockstepdb/lockstep/internal/harness/launch"
 )
 
+const parts = "etcdctl, recipes, one, three, gateway, python, outage, resume or examples"
+
 // Relative paths start at the root of the repository.
 var (
 	etcdBinary     = flag.String("etcd", "bin/peers/etcd", "the binary of etcd")
@@ -31,7 +33,7 @@ var (
 	python         = flag.String("python", "/usr/bin/python3", "a Python that has the modules etcd3 and etcd3gw")
 	docs           = flag.String("docs", "internal/compat/README.md", "a page that must hold the table")
 	examplesModule = flag.String("module", "internal/compat/etcd", "the Go module in which clientv3's examples are built")
-	only           = flag.String("only", "", "run one part: etcdctl, recipes, one, three, gateway, python or examples")
+	only           = flag.String("only", "", "run one part: "+parts)
 	seed           = flag.Uint64("seed", 1, "what the random requests are made from")
 	duration       = flag.Duration("for", 30*time.Second, "how long to send them in each part")
 	requestsMax    = flag.Int("requests", 0, "stop after this many, or a quarter through the gateway; 0 is no bound")
@@ -52,6 +54,11 @@ func TestAgainstEtcd(t *testing.T) {
 		}
 		return
 	}
+	timed := map[string]func(context.Context, *testing.T){"outage": testOutages, "resume": testResume}
+	if run := timed[*only]; run != nil { // only on request, since load changes the results
+		run(ctx, t)
+		return
+	}
 	for _, part := range []struct {
 		name  string
 		nodes int
@@ -70,7 +77,7 @@ func TestAgainstEtcd(t *testing.T) {
 	if t.Failed() {
 		return
 	}
-	require.NotEmpty(t, rows, "no part is selected: use --only etcdctl, recipes, one, three, gateway, python or examples")
+	require.NotEmpty(t, rows, "no part is selected: use --only "+parts)
 	table := "| client | what | result |\n|---|---|---|\n"
 	for _, r := range rows {
 		table += fmt.Sprintf("| %s | %s | %s |\n", r.client, strings.Join(r.names, ", "), r.result)

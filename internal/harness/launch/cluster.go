@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
@@ -15,20 +16,23 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/driver/native"
+	"github.com/lockstepdb/lockstep/chaos/network"
 )
 
 // Cluster is a cluster of Lockstep or etcd. Set the exported fields except Nodes, and call Start.
 type Cluster struct {
 	Etcd   bool // Binary is etcd's, and not Lockstep's
 	Binary string
-	Dir    string   // for the nodes' data and logs; Start creates it
-	Flags  []string // added to every node's command line
+	Dir    string        // for the nodes' data and logs; Start creates it
+	Flags  []string      // added to every node's command line
+	Delay  time.Duration // of each message between two nodes that Start has started
 	Nodes  []*Node
 }
 
 // Node is one server of a Cluster.
 type Node struct {
 	Address string // for clients of etcd's API
+	GRPC    string // for clients of Lockstep's own API
 	Peer    string // for the other nodes
 	Log     string
 
@@ -59,15 +63,25 @@ func (c *Cluster) Add(nodes int, flags ...string) error {
 		d.earlier = append(d.earlier, driver.Founder{ID: uint64(i + 1), Public: n.group.Place(n.slot).Public})
 		dir = filepath.Join(c.Dir, fmt.Sprint("after-", i+1))
 	}
-	group, err := cluster.Start(cluster.Options{Driver: d, Nodes: nodes, Dir: dir, Links: cluster.Direct()})
+	o, delays := cluster.Options{Driver: d, Nodes: nodes, Dir: dir, Links: cluster.Direct()}, network.Weather{}
+	if c.Delay > 0 {
+		o.Links = nil // proxies
+	}
+	group, err := cluster.Start(o)
 	if err != nil {
 		return fmt.Errorf("%w; make build peers builds the servers", err)
 	}
 	for i, a := range group.Addresses() {
-		n := &Node{Address: a.Etcd, Peer: a.Peer, Log: group.Log(i + 1), group: group, slot: i + 1}
+		n := &Node{Address: a.Etcd, GRPC: a.GRPC, Peer: a.Peer, Log: group.Log(i + 1), group: group, slot: i + 1}
 		c.Nodes = append(c.Nodes, n)
+		for other := range i {
+			delays.Both(n.slot, other+1, network.Condition{Delay: c.Delay})
+		}
 	}
-	return nil
+	if c.Delay == 0 {
+		return nil
+	}
+	return group.Network().Set(delays)
 }
 
 // nodeDriver gives chaos/cluster the command lines of nodes that follow the earlier ones.
@@ -90,7 +104,8 @@ func (d nodeDriver) Command(p driver.Place) (line, environ []string) {
 	if client, peer := "http://"+p.Listen.Etcd, "http://"+p.Listen.Peer; d.etcd {
 		line = append([]string{d.Binary, "--name", fmt.Sprint(p.ID), "--data-dir", p.Dir, "--log-level", "error",
 			"--listen-client-urls", client, "--advertise-client-urls", client, "--listen-peer-urls", peer,
-			"--initial-advertise-peer-urls", peer, "--initial-cluster", strings.Join(members, ",")}, d.Flags...)
+			"--initial-advertise-peer-urls", "http://" + p.Public.Peer, "--initial-cluster", strings.Join(members, ","),
+		}, d.Flags...)
 	}
 	return line, environ
 }
