@@ -52,7 +52,7 @@ const (
 type node struct {
 	client  *Client
 	address string
-	name    *lookup.Name             // the host name in address, or nil
+	names   lookup.Names             // its lookups outlast a channel
 	conn    grpc.ClientConnInterface // the node itself, except in the simulator
 	channel atomic.Pointer[channel]  // written under mu; nil in the simulator
 	dialed  atomic.Pointer[string]   // the IP address and port of the last dial
@@ -77,10 +77,7 @@ type node struct {
 }
 
 func newNode(c *Client, address string, extra ...grpc.DialOption) (*node, error) {
-	n := &node{client: c, address: address, name: lookup.NameOf(address, c.config.lookup)}
-	if strings.HasPrefix(address, ":") { // an empty host means this machine
-		n.name = lookup.NameOf("localhost"+address, c.config.lookup)
-	}
+	n := &node{client: c, address: address, names: lookup.Names{Resolve: c.config.lookup, Lifetime: c.context}}
 	if p := c.config.process; p != nil {
 		n.conn = p.Conn(address)
 		n.verified.Store(true) // the simulator has one cluster
@@ -131,7 +128,7 @@ func (n *node) dialTarget() (target string, options []grpc.DialOption) {
 		return address, options
 	}
 	dialer := net.Dialer{Timeout: max(acceptMin, c.ConnectTimeout)}
-	names := resolverBuilder{name: n.name, lifetime: n.client.context, after: n.dialed.Load()}
+	names := resolverBuilder{names: &n.names, after: n.dialed.Load()}
 	return lookupScheme + ":///" + address, append(options, grpc.WithResolvers(names),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
 			n.dialed.Store(&address)

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"slices"
@@ -23,9 +24,7 @@ const (
 // after 30 s. By then a rolling restart can have given every pod a new IP address, and the client
 // would know none of them.
 type resolverBuilder struct {
-	// name is nil for an IP address. Its lookups outlast a channel, and end with lifetime.
-	name     *lookup.Name
-	lifetime context.Context
+	names *lookup.Names
 	// after is the IP address and port that an earlier channel has dialed last, or nil. The
 	// addresses are then tried from the next one on, so that successive channels reach all nodes.
 	after *string
@@ -43,12 +42,12 @@ func (l resolverBuilder) Build(
 		return nil, err
 	}
 	w := &dnsResolver{
-		resolverBuilder: l, port: port, cc: cc,
+		resolverBuilder: l, address: net.JoinHostPort(cmp.Or(host, "localhost"), port), port: port, cc: cc,
 		again: make(chan struct{}, 1), done: make(chan struct{}),
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	w.cancel = cancel
-	if l.name == nil {
+	if !lookup.HasName(w.address) {
 		close(w.done)
 		w.update([]string{host})
 		return w, nil
@@ -60,12 +59,12 @@ func (l resolverBuilder) Build(
 // dnsResolver resolves the name of one node.
 type dnsResolver struct {
 	resolverBuilder
-	port   string
-	cc     resolver.ClientConn
-	again  chan struct{} // requests a lookup; capacity 1
-	cancel context.CancelFunc
-	done   chan struct{} // closed when run has returned
-	last   []string      // sorted addresses of the last lookup
+	address, port string
+	cc            resolver.ClientConn
+	again         chan struct{} // requests a lookup; capacity 1
+	cancel        context.CancelFunc
+	done          chan struct{} // closed when run has returned
+	last          []string      // sorted addresses of the last lookup
 }
 
 // ResolveNow implements resolver.Resolver. gRPC calls it when a connection has failed.
@@ -106,9 +105,9 @@ func (w *dnsResolver) run(ctx context.Context) {
 // resolve makes one lookup, and reports whether it succeeded. A new channel gets the last
 // addresses meanwhile, if the lookup is slow.
 func (w *dnsResolver) resolve(ctx context.Context) bool {
-	l := w.name.Start(w.lifetime)
-	if last := l.Fallback(ctx); last != nil {
-		w.update(last)
+	l := w.names.Start(w.address)
+	if ips, err := l.Addresses(ctx); err == nil {
+		w.update(ips)
 	}
 	ips, err := l.Wait(ctx, lookup.Timeout)
 	if err != nil {
@@ -123,7 +122,7 @@ func (w *dnsResolver) resolve(ctx context.Context) bool {
 // withSlowLookup adds to the message of a failed connection that the node's name is still being
 // looked up. If nothing was dialed yet, that is the only cause.
 func (n *node) withSlowLookup(message string) string {
-	slow := n.name.Slow()
+	slow := n.names.Slow(n.address)
 	switch {
 	case slow == nil:
 		return message

@@ -19,7 +19,7 @@ func loopbackWarning(c *Config, l Listeners, resolve lookup.Func) string {
 	machine, _ := os.Hostname()
 	hasMachineName := false
 	for _, s := range l.settings(c) {
-		if *s.at == nil || lookup.NameOf(s.address, nil) == nil {
+		if *s.at == nil || !lookup.HasName(s.address) {
 			continue
 		}
 		name, _, _ := net.SplitHostPort(strings.ToLower(s.address))

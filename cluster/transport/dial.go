@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/keepalive"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/lookup"
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
@@ -24,21 +25,21 @@ func (t *Transport) Meet(ctx context.Context, node uint64, address string) (Hell
 	defer cancel()
 	stop := context.AfterFunc(t.ctx, cancel)
 	defer stop()
-	conn, _, hello, err := t.dialStream(ctx, node, address, Control)
+	name := t.names.Start(address)
+	conn, _, hello, err := t.dialGRPC(ctx, node, address, Control)
 	if err != nil {
-		return Hello{}, err
+		return Hello{}, confirmFailure(ctx, name, err)
 	}
 	return hello, conn.Close()
 }
 
-// dialStream is dialGRPC for an address that may have a host name.
-func (t *Transport) dialStream(ctx context.Context, node uint64, address string,
-	k LinkKind) (conn *grpc.ClientConn, s grpc.ClientStream, theirs Hello, err error) {
-	err = t.resolveAndDial(ctx, address, func(ctx context.Context, to target) (err error) {
-		conn, s, theirs, err = t.dialGRPC(ctx, node, to, k)
-		return err
-	})
-	return conn, s, theirs, err
+// confirmFailure returns the error for a failed handshake. A refusal can stop this node, and the
+// name's last address may be another node's by now. So a refusal waits for the lookup.
+func confirmFailure(ctx context.Context, name *lookup.Lookup, failure error) error {
+	if peering.AsRefusal(failure) != nil {
+		return name.Confirm(ctx, lookup.Timeout, failure)
+	}
+	return name.Confirm(ctx, 0, failure)
 }
 
 // connection is a link's stream after a successful handshake.
@@ -51,22 +52,22 @@ type connection struct {
 
 // connect dials a link with the protocol Direct if both nodes are configured for it, and otherwise
 // with gRPC. It negotiates every time, since a peer may restart with another setting or release.
-func (t *Transport) connect(ctx context.Context, node uint64, to target, k LinkKind) (connection, error) {
+func (t *Transport) connect(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
 	var declined error
 	if t.direct {
-		direct, err := t.dialDirect(ctx, node, to, k)
+		direct, err := t.dialDirect(ctx, node, address, k)
 		if !errors.Is(err, errOnlyGRPC) {
 			return direct, err
 		}
 		declined = err
 	}
-	fallback, err := t.connectGRPC(ctx, node, to, k)
+	fallback, err := t.connectGRPC(ctx, node, address, k)
 	if err != nil {
 		return connection{}, err
 	}
 	// Silence counts as a refusal only now. If the peer crashes again, the fallback ends too.
 	for offers := 0; declined == errNoAnswer && offers < offersMax; offers++ {
-		direct, err := t.dialDirect(ctx, node, to, k)
+		direct, err := t.dialDirect(ctx, node, address, k)
 		if !errors.Is(err, errOnlyGRPC) {
 			fallback.Close()
 			return direct, err
@@ -77,8 +78,8 @@ func (t *Transport) connect(ctx context.Context, node uint64, to target, k LinkK
 }
 
 // connectGRPC dials a link with gRPC.
-func (t *Transport) connectGRPC(ctx context.Context, node uint64, to target, k LinkKind) (connection, error) {
-	conn, s, theirs, err := t.dialGRPC(ctx, node, to, k)
+func (t *Transport) connectGRPC(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
+	conn, s, theirs, err := t.dialGRPC(ctx, node, address, k)
 	if err != nil {
 		return connection{}, err
 	}
@@ -95,11 +96,11 @@ func (t *Transport) connectGRPC(ctx context.Context, node uint64, to target, k L
 
 // dialGRPC connects with gRPC, opens a stream of kind k, and performs the handshake. The caller
 // closes the connection.
-func (t *Transport) dialGRPC(ctx context.Context, node uint64, to target,
+func (t *Transport) dialGRPC(ctx context.Context, node uint64, address string,
 	k LinkKind) (*grpc.ClientConn, grpc.ClientStream, Hello, error) {
-	conn, err := grpc.NewClient("passthrough:///"+to.address, t.dialOptions(node, to, k)...)
+	conn, err := grpc.NewClient("passthrough:///"+address, t.dialOptions(node, k)...)
 	if err != nil {
-		return nil, nil, Hello{}, fmt.Errorf("transport: address %q of node %d: %w", to.address,
+		return nil, nil, Hello{}, fmt.Errorf("transport: address %q of node %d: %w", address,
 			cluster.NodeNumber(node), err)
 	}
 	stream, hello, err := t.openStream(ctx, conn, node, k)
@@ -110,12 +111,13 @@ func (t *Transport) dialGRPC(ctx context.Context, node uint64, to target,
 	return conn, stream, hello, nil
 }
 
-func (t *Transport) dialOptions(node uint64, to target, k LinkKind) []grpc.DialOption {
+func (t *Transport) dialOptions(node uint64, k LinkKind) []grpc.DialOption {
+	dial := func(ctx context.Context, address string) (net.Conn, error) { return t.dialSocket(ctx, address, k) }
 	o := []grpc.DialOption{
 		grpc.WithTransportCredentials(t.clientCredentials(node)),
 		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(rawCodec{}),
 			grpc.MaxCallRecvMsgSize(repliesBytesMax), grpc.MaxCallSendMsgSize(FrameBytesMax)),
-		grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return dialSocket(ctx, to, k) }),
+		grpc.WithContextDialer(dial),
 		grpc.WithDisableServiceConfig(),
 		grpc.WithIdleTimeout(0),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveInterval, Timeout: peerSilenceMax}),
@@ -128,8 +130,8 @@ func (t *Transport) dialOptions(node uint64, to target, k LinkKind) []grpc.DialO
 
 // dialSocket opens the TCP connection for either protocol. It ignores proxy settings in the
 // environment.
-func dialSocket(ctx context.Context, to target, k LinkKind) (net.Conn, error) {
-	conn, err := socket.Dial(ctx, new(net.Dialer), to.resolved, unacknowledgedMax)
+func (t *Transport) dialSocket(ctx context.Context, address string, k LinkKind) (net.Conn, error) {
+	conn, err := t.names.Dial(ctx, address, unacknowledgedMax)
 	if err == nil && k == Forward {
 		socket.LimitUnsent(conn, forwardUnsentBytesMax)
 	}

@@ -73,7 +73,7 @@ func TestBrokenConnectionsDoNotLeaveALinkOnGRPC(t *testing.T) {
 		require.NoError(t, err)
 		a, b := newEndpoint(t, 1), newEndpointAt(t, 2, &closingListener{l, broken})
 		eventually(t, "a direct stream opens", func() bool {
-			conn, err := a.connect(t.Context(), 2, target{b.address, b.address}, Bulk)
+			conn, err := a.connect(t.Context(), 2, b.address, Bulk)
 			if err != nil {
 				return false
 			}

@@ -54,7 +54,7 @@
 //   - A peer that has moved is dialled at the address that it advertises. Otherwise the address
 //     from SetPeers is used.
 //   - A slow lookup of a peer's name delays only the first connection to its address. Later ones
-//     try the last IP addresses meanwhile.
+//     try the last IP addresses meanwhile. Of several IP addresses, the first to accept is used.
 //   - If a peer answers no ping for peerSilenceMax, all its links are closed and dialled again. A
 //     single link that goes silent while pings are answered is replaced after unacknowledgedMax. If
 //     a proxy acknowledges its bytes, that takes keepaliveInterval plus peerSilenceMax with gRPC,
@@ -65,7 +65,7 @@
 //
 // # Files
 //
-//   - Outgoing: peer.go, route.go, link.go, link_write.go, resolve.go, dial.go, message_queue.go,
+//   - Outgoing: peer.go, route.go, link.go, link_write.go, dial.go, message_queue.go,
 //     forward_queue.go, commit_notice.go, link_monitor.go.
 //   - Incoming: accept.go, inbound_conn.go, forward_server.go.
 //   - peering_aliases.go names the protocol's messages. Their wire formats, the rules of the

@@ -122,7 +122,7 @@ func TestTheDiallerHearsOfAMessageThatIsStillArriving(t *testing.T) {
 			_, _ = io.CopyN(far, near, 32<<10)
 		}
 	}()
-	conn, stream, _, err := a.dialStream(background(t), 2, l.Addr().String(), Bulk)
+	conn, stream, _, err := a.dialGRPC(background(t), 2, l.Addr().String(), Bulk)
 	require.NoError(t, err)
 	defer conn.Close()
 	require.NoError(t, stream.SendMsg(&packet{make([]byte, 48<<10)}))

@@ -94,6 +94,5 @@ const (
 
 	windowBytes     = 4 << 20 // HTTP/2 window of bulk and snapshot connections
 	refusalLogEvery = 30 * time.Second
-	addressBytesMax = 300  // host names have 253 bytes at most
-	namesMax        = 1024 // addresses whose lookups are remembered
+	addressBytesMax = 300 // host names have 253 bytes at most
 )

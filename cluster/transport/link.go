@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
-	"net"
 	"strings"
 	"sync"
 	"syscall"
@@ -39,7 +38,7 @@ type link struct {
 
 	pingTimes pingTimes
 
-	reached       target           // where the peer was last reached
+	address       string           // where the peer was last reached
 	downSince     time.Time        // when the link went down; zero while it is connected
 	endLogLimiter loglimit.Limiter // limits the log lines of logEnd
 }
@@ -148,17 +147,14 @@ func (l *link) runConnection(parent context.Context) (connected bool, err error)
 func (l *link) dialAnyAddress(ctx context.Context) (connection, error) {
 	var all error
 	for _, address := range l.peer.route.addresses() {
-		var conn connection
-		err := l.peer.t.resolveAndDial(ctx, address, func(ctx context.Context, to target) (err error) {
-			if conn, err = l.peer.t.connect(ctx, l.peer.id, to, l.kind); err == nil {
-				l.reached = to
-			}
-			return err
-		})
+		name := l.peer.t.names.Start(address)
+		conn, err := l.peer.t.connect(ctx, l.peer.id, address, l.kind)
 		if err == nil {
+			l.address = address
 			l.peer.recordReached(address)
 			return conn, nil
 		}
+		err = confirmFailure(ctx, name, err)
 		if all != nil {
 			err = fmt.Errorf("%w; at %s: %w", all, address, err)
 		}
@@ -169,13 +165,15 @@ func (l *link) dialAnyAddress(ctx context.Context) (connection, error) {
 
 // isConnectionRefused reports whether the peer's machine refuses connections at its address, which
 // shows that the process has exited. A machine that is partitioned or has lost power does not
-// answer at all.
+// answer at all, so none of its IP addresses may be silent.
 func (l *link) isConnectionRefused() bool {
-	conn, err := net.DialTimeout("tcp", l.reached.resolved, livenessProbeTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), livenessProbeTimeout)
+	defer cancel()
+	conn, err := l.peer.t.names.Dial(ctx, l.address, 0)
 	if err == nil {
 		conn.Close()
 	}
-	return errors.Is(err, syscall.ECONNREFUSED)
+	return errors.Is(err, syscall.ECONNREFUSED) && ctx.Err() == nil
 }
 
 // startPongTimer starts a timer that resets all links to the peer if no pong arrives in time. Only
@@ -196,14 +194,14 @@ func (l *link) onConnected(conn connection) {
 	l.queue.onConnected(conn.features)
 	l.downSince = time.Time{}
 	l.endLogLimiter.Reset()
-	l.peer.t.log.Debug("peer connected", "peer", l.peer.number, "link", l.kind.String(), "address", l.reached.address,
+	l.peer.t.log.Debug("peer connected", "peer", l.peer.number, "link", l.kind.String(), "address", l.address,
 		"transport", conn.protocol)
 	if l.peer.t.direct && conn.protocol != Direct && l.kind == Bulk {
 		l.peer.t.log.Info("the links to a peer use gRPC: its peer-transport is grpc, "+
 			"it is an earlier release, or a proxy is in between", "peer", l.peer.number)
 	}
 	if _, moved := l.peer.route.moved(); moved && l.kind == Control {
-		l.peer.t.log.Info("peer has moved", "peer", l.peer.number, "address", l.reached.address,
+		l.peer.t.log.Info("peer has moved", "peer", l.peer.number, "address", l.address,
 			"before", l.peer.route.configured)
 	}
 }

@@ -37,16 +37,16 @@ const offersMax = 3
 
 // dialDirect opens a direct stream and performs the handshake within handshakeTimeout. The stream
 // ends with ctx at the latest.
-func (t *Transport) dialDirect(ctx context.Context, node uint64, to target, k LinkKind) (connection, error) {
+func (t *Transport) dialDirect(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
 	handshake, cancel := context.WithTimeoutCause(ctx, handshakeTimeout, errHandshakeTimeout)
 	defer cancel()
-	raw, err := dialSocket(handshake, to, k)
+	raw, err := t.dialSocket(handshake, address, k)
 	if err != nil {
 		return connection{}, err
 	}
 	stopTimeout := context.AfterFunc(handshake, func() { raw.Close() })
 	backlog := &backlogConn{Conn: raw}
-	conn, _, err := t.clientCredentials(node).ClientHandshake(handshake, to.address, backlog)
+	conn, _, err := t.clientCredentials(node).ClientHandshake(handshake, address, backlog)
 	if err == nil {
 		err = offerDirect(conn, k)
 	}

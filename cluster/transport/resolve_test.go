@@ -5,6 +5,8 @@ import (
 	"errors"
 	"net"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -14,7 +16,7 @@ import (
 // slowNames makes each lookup of e wait for an answer on the channel. nil means no such name.
 func slowNames(e *endpoint) chan<- []string {
 	answers := make(chan []string, 1)
-	e.resolve = func(ctx context.Context, host string) ([]string, error) {
+	e.names.Resolve = func(ctx context.Context, host string) ([]string, error) {
 		select {
 		case ips := <-answers:
 			if ips == nil {
@@ -50,60 +52,25 @@ func TestLinksConnectDespiteSlowLookups(t *testing.T) {
 	require.NoError(t, err)
 }
 
-func TestTheLastAddressOfAName(t *testing.T) {
+func TestARefusalAtTheLastAddressWaitsForTheLookup(t *testing.T) {
 	t.Parallel()
-	const old, moved = "10.0.0.1", "10.0.0.2"
-	refusal := &Refusal{Code: RefusedRemoved}
-	refuse := func(context.Context) error { return refusal }
-	hang := func(ctx context.Context) error { <-ctx.Done(); return ctx.Err() }
-	for what, c := range map[string]struct {
-		atOld  func(context.Context) error
-		answer []string // arrives while the old address is being dialled
-		err    string
-	}{
-		"another node has it":    {refuse, []string{moved}, ""},
-		"its machine is gone":    {hang, []string{moved}, ""},
-		"a refusal is confirmed": {refuse, []string{old}, refusal.Error()},
-		"the name is gone":       {refuse, nil, "lookup b.test: no such host; at the last address: " + refusal.Error()},
-	} {
-		t.Run(what, func(t *testing.T) {
-			t.Parallel()
-			a := newEndpoint(t, 1)
-			answers := slowNames(a)
-			answers <- []string{old}
-			require.NoError(t, a.resolveAndDial(t.Context(), "b.test:1", func(_ context.Context, to target) error {
-				require.Equal(t, target{"b.test:1", old + ":1"}, to)
-				return nil
-			}))
-			err := a.resolveAndDial(t.Context(), "b.test:1", func(ctx context.Context, to target) error {
-				if to.resolved == moved+":1" {
-					return nil
-				}
-				answers <- c.answer
-				return c.atOld(ctx)
-			})
-			if c.err == "" {
-				require.NoError(t, err)
-				return
-			}
-			require.EqualError(t, err, c.err)
-			require.Equal(t, c.answer != nil, errors.Is(err, refusal))
+	for answer, counts := range map[string]bool{"10.0.0.1": true, "10.0.0.2": false} {
+		synctest.Test(t, func(t *testing.T) {
+			ip, delay := "10.0.0.1", time.Duration(0)
+			names := lookup.Names{Resolve: func(context.Context, string) ([]string, error) {
+				time.Sleep(delay)
+				return []string{ip}, nil
+			}}
+			names.Start("b.test:1")
+			time.Sleep(time.Second)
+			synctest.Wait()
+			ip, delay = answer, 5*time.Second
+			name := names.Start("b.test:1")
+			_, err := name.Addresses(t.Context())
+			require.NoError(t, err)
+			require.ErrorContains(t, confirmFailure(t.Context(), name, errHandshakeTimeout), lookup.Unanswered)
+			refusal := &Refusal{Code: RefusedRemoved}
+			require.Equal(t, counts, errors.Is(confirmFailure(t.Context(), name, refusal), refusal))
 		})
 	}
-}
-
-func TestANameWithSeveralAddresses(t *testing.T) {
-	t.Parallel()
-	a := newEndpoint(t, 1)
-	a.resolve = func(context.Context, string) ([]string, error) { return []string{"fd00::1", "10.0.0.1"}, nil }
-	var dialled []string
-	for range 2 {
-		require.NoError(t, a.resolveAndDial(t.Context(), "b.test:1", func(_ context.Context, to target) error {
-			if dialled = append(dialled, to.resolved); to.resolved != "10.0.0.1:1" {
-				return errHandshakeTimeout
-			}
-			return nil
-		}))
-	}
-	require.Equal(t, []string{"[fd00::1]:1", "10.0.0.1:1", "10.0.0.1:1"}, dialled)
 }

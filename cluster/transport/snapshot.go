@@ -45,7 +45,7 @@ func (t *Transport) SendSnapshot(ctx context.Context, h SnapshotHeader, next fun
 	defer cancel(nil)
 	stop := context.AfterFunc(t.ctx, func() { cancel(context.Canceled) })
 	defer stop()
-	conn, stream, _, err := t.dialStream(ctx, p.id, p.route.addresses()[0], Snapshot)
+	conn, stream, _, err := t.dialGRPC(ctx, p.id, p.route.addresses()[0], Snapshot)
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"time"
 
 	"golang.org/x/net/http2"
 
@@ -26,20 +25,13 @@ func (t *Transport) ProbeTLS(ctx context.Context, node uint64) (accepted bool, r
 	if p == nil || t.keyring == nil {
 		return false, nil
 	}
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()
-	var raw net.Conn
-	err := t.resolveAndDial(ctx, p.route.addresses()[0], func(ctx context.Context, to target) (err error) {
-		ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
-		defer cancel()
-		raw, err = dialSocket(ctx, to, Control)
-		return err
-	})
+	raw, err := t.dialSocket(ctx, p.route.addresses()[0], Control)
 	if err != nil {
 		return false, nil
 	}
 	defer raw.Close()
-	defer time.AfterFunc(handshakeTimeout, cancel).Stop()
 	defer context.AfterFunc(ctx, func() { raw.Close() })()
 
 	config := t.keyring.ToNode(cluster.NodeNumber(node))

@@ -88,7 +88,7 @@ type Transport struct {
 	moves      Moves             // may be nil
 	links      LinkObserver      // may be nil
 
-	resolve lookup.Func // nil: the system's resolver; tests replace it
+	names lookup.Names // of the peers
 
 	began      time.Time
 	ctx        context.Context // cancelled by Close
@@ -99,7 +99,6 @@ type Transport struct {
 	closed          bool
 	peers           map[uint64]*peer
 	advertised      map[uint64]Place     // the addresses from each peer's Hello
-	names           map[string]*peerName // by address
 	retiredCounters map[uint64]*counters // counters of former peers, so that totals never decrease
 }
 
@@ -113,8 +112,8 @@ func New(o Options) *Transport {
 		snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax, peers: map[uint64]*peer{},
 		advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{}, roundTrips: o.RoundTrips,
 		moves: o.Moves, links: o.Links, inbound: inboundTransfers{conns: map[*inboundConn]*inboundTransfer{}},
-		names: map[string]*peerName{},
 	}
+	t.names.Lifetime = t.ctx
 	t.server = grpc.NewServer(
 		grpc.Creds(t.serverCredentials()),
 		grpc.ForceServerCodecV2(rawCodec{}),

@@ -1,27 +1,35 @@
 // Package lookup resolves host names in the background, outside the deadlines of dials.
 //
 // If the first name server is down, each lookup takes 5 s, so a lookup that ended with its dial
-// would never succeed. Call Name.Start for each dial, try the addresses from Lookup.Fallback if
-// there are any, and then those from Lookup.Wait. Addresses are kept only in memory.
+// would never succeed. Connect with Names.Dial, and repeat it after a failure. While a lookup is
+// slow or the name servers fail, it uses the name's last addresses, which are kept only in memory.
 package lookup
 
 import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"net/netip"
 	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
+
+	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
 
 const (
 	// Timeout bounds a lookup. It lets the system's resolver try three name servers twice.
 	Timeout = 30 * time.Second
 	// slowAfter is the age at which a lookup is slow. A quicker one is awaited, since the last
-	// addresses may belong to another process by now.
+	// addresses may belong to another process by now. A result is also reused for this long.
 	slowAfter = 250 * time.Millisecond
+	// fallbackDelay is how long an IP address may be silent before the next is dialled too.
+	fallbackDelay = 250 * time.Millisecond
+	namesMax      = 1024 // addresses whose lookups are remembered
 
 	// Unanswered ends the error of a lookup that is still running.
 	Unanswered = "the name servers have not answered yet"
@@ -32,82 +40,130 @@ const (
 // Func returns the IP addresses of a host name.
 type Func func(ctx context.Context, host string) ([]string, error)
 
-// Name is a host name with at most one running lookup. It is safe for concurrent use.
-type Name struct {
-	host    string
-	resolve Func
+// Names runs at most one lookup for each address. The zero value is ready for concurrent use.
+type Names struct {
+	Resolve  Func            // nil: the system's resolver
+	Lifetime context.Context // ends all lookups; may be nil
 
 	mu     sync.Mutex
-	latest *Lookup // nil before the first Start
+	latest map[string]*Lookup
 }
 
-// NameOf returns the name in a host:port, or nil if the address has none. If resolve is nil, the
-// system's resolver is used.
-func NameOf(address string, resolve Func) *Name {
+// Command has the lookups of the command line. Any other Names begins with these, so that the
+// command's client doesn't wait a second time. Clients share nothing else: a new one would accept
+// any cluster at an outdated address.
+var Command Names
+
+// HasName reports whether address is a host:port whose host is a name, and not an IP address.
+func HasName(address string) bool {
 	host, _, _ := net.SplitHostPort(address)
-	if _, err := netip.ParseAddr(host); err == nil || host == "" {
-		return nil
+	_, err := netip.ParseAddr(host)
+	return err != nil && host != "" && !strings.Contains(address, ":/")
+}
+
+// Lookup is one lookup of a name. Its callers share the slices, and must not change them.
+type Lookup struct {
+	began    time.Time
+	last     []string    // the newest earlier answer; nil if that was that the name does not exist
+	usedLast atomic.Bool // Addresses has returned last
+	pending  error       // what Wait returns until done ends
+
+	done  context.Context // the fields below are valid once it has ended
+	ended time.Time
+	ips   []string
+	err   error
+}
+
+// Start returns the current lookup of the host in address, or begins one.
+func (n *Names) Start(address string) *Lookup {
+	host, _, _ := net.SplitHostPort(address)
+	inherited := Command.find(address)
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	previous := cmp.Or(n.latest[address], inherited)
+	if n.latest == nil || len(n.latest) >= namesMax {
+		n.latest = map[string]*Lookup{}
 	}
+	if previous != nil && (previous.done.Err() == nil || time.Since(previous.ended) < slowAfter) {
+		n.latest[address] = previous
+		return previous
+	}
+	done, finish := context.WithCancel(context.Background())
+	l := &Lookup{began: time.Now(), done: done, pending: &net.DNSError{Name: host, Err: Unanswered, IsTimeout: true}}
+	if !HasName(address) {
+		l.ips = []string{host}
+		finish()
+		return l
+	}
+	if previous != nil {
+		// An earlier failure, such as a name that does not exist, says more than the wait.
+		l.last, l.pending = previous.ips, cmp.Or(previous.err, l.pending)
+		if IsServerFailure(previous.err) {
+			l.last = previous.last
+		}
+	}
+	n.latest[address] = l
+	resolve := n.Resolve
 	if resolve == nil {
 		resolve = net.DefaultResolver.LookupHost
 	}
-	return &Name{host: host, resolve: resolve}
-}
-
-// Lookup is one lookup of a Name. Its callers share the slices, and must not change them.
-type Lookup struct {
-	began   time.Time
-	last    []string // the newest earlier answer; nil if that was that the name does not exist
-	pending error    // what Wait returns until done ends
-
-	done context.Context
-	ips  []string // ips and err are valid once done has ended
-	err  error
-}
-
-// Start returns the running lookup, or begins one. ctx ends it, and should outlast the dial.
-func (n *Name) Start(ctx context.Context) *Lookup {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	previous := n.latest
-	if previous != nil && previous.done.Err() == nil {
-		return previous
-	}
-	l := &Lookup{began: time.Now(), pending: &net.DNSError{Name: n.host, Err: Unanswered, IsTimeout: true}}
-	if previous != nil {
-		// An earlier failure, such as a name that does not exist, says more than the wait.
-		l.last, l.pending = previous.known(), cmp.Or(previous.err, l.pending)
-	}
-	ctx, cancel := context.WithTimeout(ctx, Timeout)
-	done, finish := context.WithCancel(context.Background())
-	l.done, n.latest = done, l
 	go func() {
 		defer finish()
+		ctx, cancel := context.WithTimeout(cmp.Or(n.Lifetime, context.Background()), Timeout)
 		defer cancel()
-		l.ips, l.err = n.resolve(ctx, n.host)
+		l.ips, l.err = resolve(ctx, host)
+		l.ended = time.Now()
 	}()
 	return l
 }
 
-// Slow returns an error if a slow lookup is running. n may be nil.
-func (n *Name) Slow() error {
-	if n == nil {
-		return nil
-	}
+func (n *Names) find(address string) *Lookup {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if l := n.latest; l != nil && l.done.Err() == nil && time.Since(l.began) >= slowAfter {
+	return n.latest[address]
+}
+
+// Slow returns an error if a slow lookup of the name in address is running.
+func (n *Names) Slow(address string) error {
+	if l := n.find(address); l != nil && l.done.Err() == nil && time.Since(l.began) >= slowAfter {
 		return l.pending
 	}
 	return nil
 }
 
-// known returns the newest addresses after l has ended.
-func (l *Lookup) known() []string {
-	if IsServerFailure(l.err) {
-		return l.last
+// Dial is socket.Dial with a lookup that outlasts ctx. Like net.Dialer, it races the IP addresses,
+// and returns the first connection or else the error of the first address.
+func (n *Names) Dial(ctx context.Context, address string, userTimeout time.Duration) (net.Conn, error) {
+	ips, err := n.Start(address).Addresses(ctx)
+	if err != nil {
+		return nil, err
 	}
-	return l.ips
+	_, port, _ := net.SplitHostPort(address)
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	conns, errs := make(chan net.Conn, len(ips)), make([]error, len(ips))
+	var dials sync.WaitGroup
+	for i, ip := range ips {
+		turn, next := context.WithTimeout(ctx, fallbackDelay)
+		dials.Go(func() {
+			defer next()
+			conn, err := socket.Dial(ctx, new(net.Dialer), net.JoinHostPort(ip, port), userTimeout)
+			errs[i] = err
+			if err == nil {
+				conns <- conn
+				cancel()
+			}
+		})
+		<-turn.Done()
+	}
+	dials.Wait()
+	for len(conns) > 1 {
+		(<-conns).Close()
+	}
+	if len(conns) == 0 {
+		return nil, errs[0]
+	}
+	return <-conns, nil
 }
 
 // IsServerFailure reports whether err is from a lookup that is slow or has failed, except for a
@@ -131,25 +187,26 @@ func (l *Lookup) Wait(ctx context.Context, limit time.Duration) ([]string, error
 	return l.ips, l.err
 }
 
-// Fallback returns the name's last addresses as soon as the lookup is slow or the name servers have
-// failed. It returns nil if there are none, or the lookup has had a quick answer.
-func (l *Lookup) Fallback(ctx context.Context) []string {
-	if _, err := l.Wait(ctx, slowAfter-time.Since(l.began)); IsServerFailure(err) {
-		return l.last
+// Addresses is Wait, except that it returns the name's last addresses, if there are any, as soon as
+// the lookup is slow or the name servers have failed.
+func (l *Lookup) Addresses(ctx context.Context) ([]string, error) {
+	if _, err := l.Wait(ctx, slowAfter-time.Since(l.began)); IsServerFailure(err) && l.last != nil {
+		l.usedLast.Store(true)
+		return l.last, nil
 	}
-	return nil
+	return l.Wait(ctx, Timeout)
 }
 
-// OnChange calls f if the lookup returns other addresses than the last, until stop is called.
-func (l *Lookup) OnChange(f func()) (stop func() bool) {
-	return context.AfterFunc(l.done, func() {
-		if l.err == nil && !SameAddresses(l.ips, l.last) {
-			f()
-		}
-	})
-}
-
-// SameAddresses reports whether a and b differ at most in their order, which name servers rotate.
-func SameAddresses(a, b []string) bool {
-	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
+// Confirm takes the failure of a connection that was dialled after l began, and waits up to limit
+// for l. It returns the failure if that happened at the name's current addresses. Otherwise the
+// error names the lookup, and does not wrap the failure: another process may have caused it.
+func (l *Lookup) Confirm(ctx context.Context, limit time.Duration, failure error) error {
+	ips, err := l.Wait(ctx, limit)
+	if !l.usedLast.Load() {
+		return cmp.Or(err, failure)
+	}
+	if slices.Equal(slices.Sorted(slices.Values(ips)), slices.Sorted(slices.Values(l.last))) {
+		return failure
+	}
+	return fmt.Errorf("%w; at the last address: %s", cmp.Or(err, errors.New("the name has moved")), failure.Error())
 }

@@ -7,10 +7,8 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"net/http/httptrace"
 	"net/netip"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
@@ -39,7 +37,7 @@ const reasonBytesMax = 1 << 10
 // the node's HTTP address for clients, with TLS if the node has TLS. Liveness is queried at the
 // admin address instead, if there is one: a supervisor kills a node that fails this check, and must
 // not do so because of an expired certificate or too many clients.
-func checkHealth(ctx context.Context, c *host.Config, q healthPath) error {
+func checkHealth(timeout cli.DialTimeout, c *host.Config, q healthPath) error {
 	scheme, address := "http://", c.AdminAddress
 	var secured *tls.Config
 	if q != livenessPath || address == "" {
@@ -55,21 +53,19 @@ func checkHealth(ctx context.Context, c *host.Config, q healthPath) error {
 			scheme = "https://"
 		}
 	}
-	var resolving atomic.Bool
-	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
-		DNSStart: func(httptrace.DNSStartInfo) { resolving.Store(true) },
-		DNSDone:  func(d httptrace.DNSDoneInfo) { resolving.Store(lookup.IsServerFailure(d.Err)) },
-	})
+	ctx, cancel, err := timeout(address)
+	defer cancel()
+	if err != nil {
+		return exit.New(exit.Unavailable, "check the name and the name servers", "no answer: %w", err)
+	}
+	dial := func(_ context.Context, _, to string) (net.Conn, error) { return lookup.Command.Dial(ctx, to, 0) }
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, scheme+localDialAddress(address)+string(q), nil)
 	if err != nil {
 		return exit.Wrap(exit.Usage, "http-address is host:port", err)
 	}
 	// The HTTP transport ignores the proxy settings, because the node is on this machine.
-	client := http.Client{Transport: &http.Transport{TLSClientConfig: secured, DisableKeepAlives: true}}
-	answer, err := client.Do(r)
-	if err != nil && resolving.Load() {
-		return exit.New(exit.Unavailable, lookup.Advice, "lookup %s: %s", r.URL.Hostname(), lookup.Unanswered)
-	}
+	transport := &http.Transport{DialContext: dial, TLSClientConfig: secured, DisableKeepAlives: true}
+	answer, err := (&http.Client{Transport: transport}).Do(r)
 	if err != nil {
 		return exit.New(exit.Unavailable, "the node's log has the reason", "no answer from %s: %w",
 			r.URL.Host, unwrapURLError(err))
@@ -136,12 +132,11 @@ not ready, and with code 69 if the node does not respond.`,
 			if live {
 				question = livenessPath
 			}
-			ctx, cancel, err := cli.TimeoutContext(c)
+			timeout, err := cli.Timeout(c)
 			if err != nil {
 				return err
 			}
-			defer cancel()
-			return checkHealth(ctx, &e.Config, question)
+			return checkHealth(cli.NewDialTimeout(c, timeout), &e.Config, question)
 		},
 	}
 	config.AddFlags(c.Flags())

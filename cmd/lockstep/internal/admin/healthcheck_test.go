@@ -21,13 +21,13 @@ func TestAsk(t *testing.T) {
 		}
 	}))
 	address := &host.Config{HTTPAddress: strings.TrimPrefix(node.URL, "http://"), TLS: host.Default().TLS}
-	require.NoError(t, checkHealth(t.Context(), address, livenessPath))
-	err := checkHealth(t.Context(), address, readinessPath)
+	require.NoError(t, checkHealth(withinMinute(t), address, livenessPath))
+	err := checkHealth(withinMinute(t), address, readinessPath)
 	require.Equal(t, exit.Failure, exit.CodeOf(err))
 	require.ErrorContains(t, err, "no leader is known")
 
 	node.Close()
-	err = checkHealth(t.Context(), address, livenessPath)
+	err = checkHealth(withinMinute(t), address, livenessPath)
 	require.Equal(t, exit.Unavailable, exit.CodeOf(err))
 	require.ErrorContains(t, err, "refused")
 }
@@ -50,24 +50,24 @@ func TestAskOverMutualTLS(t *testing.T) {
 	t.Cleanup(func() { stop(); require.NoError(t, <-ended) })
 	c.HTTPAddress, _, _, _ = h.Addresses()
 
-	require.NoError(t, checkHealth(t.Context(), &c, livenessPath))
+	require.NoError(t, checkHealth(withinMinute(t), &c, livenessPath))
 	require.Eventually(t, func() bool {
-		return checkHealth(t.Context(), &c, readinessPath) == nil
+		return checkHealth(withinMinute(t), &c, readinessPath) == nil
 	}, time.Minute, 10*time.Millisecond)
 
 	plain := c
 	plain.TLS = host.Default().TLS
-	require.Error(t, checkHealth(t.Context(), &plain, livenessPath))
+	require.Error(t, checkHealth(withinMinute(t), &plain, livenessPath))
 
 	folder.Keyring("demo", 2)
 	c.Node = 2
-	err = checkHealth(t.Context(), &c, livenessPath)
+	err = checkHealth(withinMinute(t), &c, livenessPath)
 	require.ErrorContains(t, err, "identifies lockstep:demo/node/1")
 	expired, err := folder.Node("demo", 2, certificatetest.Hosts, -time.Minute)
 	folder.Write("node", expired, err)
-	require.Equal(t, exit.Unavailable, exit.CodeOf(checkHealth(t.Context(), &c, livenessPath)))
+	require.Equal(t, exit.Unavailable, exit.CodeOf(checkHealth(withinMinute(t), &c, livenessPath)))
 	c.TLS.CA = "nowhere.pem"
-	require.Equal(t, exit.Usage, exit.CodeOf(checkHealth(t.Context(), &c, livenessPath)))
+	require.Equal(t, exit.Usage, exit.CodeOf(checkHealth(withinMinute(t), &c, livenessPath)))
 }
 
 func TestReachable(t *testing.T) {

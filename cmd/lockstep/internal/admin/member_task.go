@@ -119,6 +119,7 @@ func runMemberTask(c *cobra.Command, node string, run func(context.Context, *mem
 		ctx, cancel = context.WithTimeout(ctx, wait)
 		defer cancel()
 	}
+	c.SetContext(ctx) // also ends the wait for a lookup
 	return cli.WithLongLivedClient(c, func(_ context.Context, cluster *client.Client) error {
 		t.client = cluster
 		defer t.line.Clear()

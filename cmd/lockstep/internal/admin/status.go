@@ -26,8 +26,6 @@ import (
 	"github.com/spf13/cobra"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/resolver"
-	"google.golang.org/grpc/resolver/manual"
 	"google.golang.org/grpc/status"
 )
 
@@ -106,12 +104,12 @@ type clusterStatus struct {
 // The error has the code exit.Unavailable if no node responds, and exit.Failure if no leader is
 // known, a node reports a contradiction or the endpoints belong to different clusters; the status
 // is valid in all cases. security comes from client.SecurityOptions.
-func queryCluster(ctx context.Context, endpoints []string, security []grpc.DialOption) (clusterStatus, error) {
+func queryCluster(timeout cli.DialTimeout, endpoints []string, security []grpc.DialOption) (clusterStatus, error) {
 	if len(endpoints) == 0 {
 		return clusterStatus{}, exit.New(exit.Usage, "name a node with --endpoint", "no node to ask")
 	}
-	round := &statusQuery{dialOptions: security, queried: map[string]bool{}}
-	round.queryNodes(ctx, endpoints, nil)
+	round := &statusQuery{timeout: timeout, dialOptions: security, queried: map[string]bool{}}
+	round.queryNodes(endpoints, nil)
 	round.group.Wait()
 	excludeForeign(round.statuses)
 	s := clusterStatus{Nodes: dedupeAndSort(round.statuses)}
@@ -122,6 +120,7 @@ func queryCluster(ctx context.Context, endpoints []string, security []grpc.DialO
 
 // statusQuery is the state of a queryCluster call. It ensures that each address is queried once.
 type statusQuery struct {
+	timeout     cli.DialTimeout
 	dialOptions []grpc.DialOption
 	group       sync.WaitGroup
 	mu          sync.Mutex
@@ -132,7 +131,7 @@ type statusQuery struct {
 // queryNodes starts a goroutine for each address that was not queried yet. The members that a node
 // reports are queried in turn, unless it is foreign to source, the node that has advertised the
 // addresses. source is nil for the user's addresses.
-func (r *statusQuery) queryNodes(ctx context.Context, addresses []string, source *nodeStatus) {
+func (r *statusQuery) queryNodes(addresses []string, source *nodeStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, address := range addresses {
@@ -143,9 +142,9 @@ func (r *statusQuery) queryNodes(ctx context.Context, addresses []string, source
 		n := &nodeStatus{Endpoint: address, named: source == nil}
 		r.statuses = append(r.statuses, n)
 		r.group.Go(func() {
-			members := n.query(ctx, r.dialOptions)
+			members := n.query(r.timeout, r.dialOptions)
 			if n.named || !source.instances().IsForeign(n.instances()) {
-				r.queryNodes(ctx, members, n)
+				r.queryNodes(members, n)
 			}
 		})
 	}
@@ -202,13 +201,19 @@ func dedupeAndSort(answers []*nodeStatus) []nodeStatus {
 // query asks the node at n.Endpoint for its status, and stores the response or the error in n. It
 // returns the gRPC addresses of all members that the node knows. security holds the credentials for
 // the connection.
-func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (members []string) {
-	resolved, err := resolveEndpoint(ctx, n.Endpoint)
+func (n *nodeStatus) query(timeout cli.DialTimeout, security []grpc.DialOption) (members []string) {
+	ctx, cancel, err := timeout(n.Endpoint)
+	defer cancel()
 	if err != nil {
 		n.Error, n.unresolved = "no answer: "+err.Error(), lookup.IsServerFailure(err)
 		return nil
 	}
-	conn, err := grpc.NewClient(n.Endpoint, slices.Concat(security, resolved)...)
+	target := n.Endpoint
+	if lookup.HasName(target) { // gRPC would look the name up again
+		dial := func(ctx context.Context, to string) (net.Conn, error) { return lookup.Command.Dial(ctx, to, 0) }
+		target, security = "passthrough:///"+target, append(slices.Clip(security), grpc.WithContextDialer(dial))
+	}
+	conn, err := grpc.NewClient(target, security...)
 	if err != nil {
 		n.Error = err.Error()
 		return nil
@@ -232,24 +237,6 @@ func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (mem
 		members = append(members, m.GetGrpcAddress())
 	}
 	return members
-}
-
-// resolveEndpoint looks up the name in an endpoint, and returns the options that give gRPC the
-// result. gRPC's own resolver would not report that the deadline has passed during the lookup.
-func resolveEndpoint(ctx context.Context, endpoint string) ([]grpc.DialOption, error) {
-	name := lookup.NameOf(endpoint, nil)
-	if name == nil || strings.Contains(endpoint, ":/") {
-		return nil, nil
-	}
-	ips, err := name.Start(context.WithoutCancel(ctx)).Wait(ctx, lookup.Timeout)
-	_, port, _ := net.SplitHostPort(endpoint)
-	var state resolver.State
-	for _, ip := range ips {
-		state.Addresses = append(state.Addresses, resolver.Address{Addr: net.JoinHostPort(ip, port)})
-	}
-	result := manual.NewBuilderWithScheme("dns")
-	result.InitialState(state)
-	return []grpc.DialOption{grpc.WithResolvers(result)}, err
 }
 
 func (n *nodeStatus) fillFrom(s *kvpb.StatusResponse) {
@@ -295,7 +282,7 @@ func (s *clusterStatus) exitError() error {
 		return exit.New(exit.Unavailable, "set "+cli.TokenVariable+" or pass --token-file",
 			"the nodes require a token or a certificate that is on their access list")
 	case answered == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.unresolved }):
-		return exit.New(exit.Unavailable, lookup.Advice, "no node answers")
+		return exit.New(exit.Unavailable, lookup.Advice, "no node answers: a name lookup is slow or fails")
 	case answered == 0:
 		return exit.New(exit.Unavailable, "check that nodes run, or name others with --endpoint", "no node answers")
 	case s.hasContradiction():
@@ -442,9 +429,8 @@ of a wrong data directory.`,
 			if err != nil {
 				return err
 			}
-			ctx, cancel := context.WithTimeout(c.Context(), o.Timeout)
-			defer cancel()
-			s, verdict := queryCluster(ctx, o.Addresses, client.SecurityOptions(o.TLS, o.Token))
+			timeout := cli.NewDialTimeout(c, o.Timeout)
+			s, verdict := queryCluster(timeout, o.Addresses, client.SecurityOptions(o.TLS, o.Token))
 			write := s.writeTable
 			if cli.WantsJSON(c) {
 				write = s.writeJSON

@@ -9,9 +9,11 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc"
 )
@@ -53,9 +55,13 @@ func startFakes(t *testing.T, nodes ...*fakeNode) []string {
 }
 
 func queryEndpoints(t *testing.T, endpoints ...string) (clusterStatus, error) {
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	return queryCluster(ctx, endpoints, client.SecurityOptions(nil, ""))
+	return queryCluster(withinMinute(t), endpoints, client.SecurityOptions(nil, ""))
+}
+
+func withinMinute(t *testing.T) cli.DialTimeout {
+	c := new(cobra.Command)
+	c.SetContext(t.Context())
+	return cli.NewDialTimeout(c, time.Minute)
 }
 
 func TestAskFindsAllMembersFromOne(t *testing.T) {

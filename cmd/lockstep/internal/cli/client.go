@@ -162,26 +162,14 @@ func Timeout(c *cobra.Command) (time.Duration, error) {
 	return timeout, nil
 }
 
-// TimeoutContext returns the command's context, limited by --timeout.
-func TimeoutContext(c *cobra.Command) (context.Context, context.CancelFunc, error) {
-	timeout, err := Timeout(c)
-	if err != nil {
-		return nil, nil, err
-	}
-	ctx, cancel := context.WithTimeout(c.Context(), timeout)
-	return ctx, cancel, nil
-}
-
 // WithClient calls f with a client of the cluster and a context that --timeout limits, and gives
 // the error of f an exit code. Each function in `adjust` may change the client's configuration
 // before the client is created.
 func WithClient(c *cobra.Command, f func(context.Context, *client.Client) error,
 	adjust ...func(*client.Config)) error {
 	return WithLongLivedClient(c, func(_ context.Context, cl *client.Client) error {
-		ctx, cancel, err := TimeoutContext(c)
-		if err != nil {
-			return err
-		}
+		timeout, _ := Timeout(c) // ClientConfig has checked it
+		ctx, cancel := context.WithTimeout(c.Context(), timeout)
 		defer cancel()
 		return f(ctx, cl)
 	}, adjust...)
@@ -220,6 +208,16 @@ func WithLongLivedClient(c *cobra.Command, f func(context.Context, *client.Clien
 		return Usage(c, TrimErrorPrefix(err))
 	}
 	defer cl.Close()
+	// A default timeout begins after the lookup, whose failure the client reports. A limit that the
+	// user gave includes the lookup, so then the command starts at once, unless ctx has that limit.
+	ctx, cancel := context.WithCancel(c.Context())
+	defer cancel()
+	wait, _ := c.Flags().GetDuration("wait") // 0 if the command has no such flag
+	if _, isLimited := ctx.Deadline(); c.Flags().Changed("timeout") || (wait > 0 && !isLimited) {
+		go awaitLookup(ctx, c, o.Addresses...)
+	} else {
+		_ = awaitLookup(ctx, c, o.Addresses...)
+	}
 	return ClientError(f(c.Context(), cl))
 }
 

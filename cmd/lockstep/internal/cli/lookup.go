@@ -1,0 +1,54 @@
+package cli
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/lib/lookup"
+	"github.com/spf13/cobra"
+)
+
+// lookupQuietTime is how long a lookup must last before it is reported.
+const lookupQuietTime = 2 * time.Second
+
+// awaitLookup waits until one of the addresses can be dialled, or else returns the error of a
+// lookup. It reports a long wait on stderr.
+func awaitLookup(ctx context.Context, c *cobra.Command, addresses ...string) (err error) {
+	message := "waiting for the name servers to look up " + strings.Join(addresses, ", ")
+	event := outageEvent{Event: "waiting", Reason: policy.ReasonUnreachable.Label(), Message: message}
+	defer time.AfterFunc(lookupQuietTime, func() { NewOutageLog(c).print(event, message) }).Stop()
+	results := make(chan error, len(addresses))
+	for _, address := range addresses {
+		go func() {
+			_, err := lookup.Command.Start(address).Addresses(ctx)
+			results <- err
+		}()
+	}
+	for range addresses {
+		if err = <-results; err == nil {
+			break
+		}
+	}
+	return err
+}
+
+// DialTimeout applies --timeout to a command that dials with lookup.Command instead of a client. It
+// waits for the lookup of an address, and returns its error and the context for that node.
+type DialTimeout func(address string) (context.Context, context.CancelFunc, error)
+
+// NewDialTimeout returns a DialTimeout. A --timeout that the user gave begins now, and the default
+// begins after each lookup.
+func NewDialTimeout(c *cobra.Command, timeout time.Duration) DialTimeout {
+	deadline := time.Now().Add(timeout)
+	return func(address string) (context.Context, context.CancelFunc, error) {
+		if c.Flags().Changed("timeout") {
+			ctx, cancel := context.WithDeadline(c.Context(), deadline)
+			return ctx, cancel, awaitLookup(ctx, c, address)
+		}
+		err := awaitLookup(c.Context(), c, address)
+		ctx, cancel := context.WithTimeout(c.Context(), timeout)
+		return ctx, cancel, err
+	}
+}
