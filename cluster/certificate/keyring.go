@@ -65,6 +65,7 @@ type Keyring struct {
 type loadedKeys struct {
 	certificate    tls.Certificate
 	authorities    *x509.CertPool
+	established    *x509.CertPool      // the authorities, or the earlier ones; see HasNewAuthority
 	chain          []*x509.Certificate // from the certificate to one of the authorities
 	revoked        revocations
 	peers, clients *tls.Config // server configurations
@@ -89,6 +90,13 @@ func (k *Keyring) CheckRevocation() error {
 	return nil
 }
 
+// HasNewAuthority reports whether the certificate's CA was loaded together with it, and not before.
+// Clients are then unlikely to trust that CA.
+func (k *Keyring) HasNewAuthority() bool {
+	loaded := k.current.Load()
+	return loaded.established != loaded.authorities
+}
+
 // Load reads the files again. Later handshakes use the new contents, and existing connections are
 // not affected. On an error nothing changes.
 func (k *Keyring) Load() error {
@@ -107,6 +115,12 @@ func (k *Keyring) Load() error {
 	}
 	if n.revoked, err = readRevocations(s.Revocations, append(authorities, n.chain[1:]...)); err != nil {
 		return &FileError{s.Revocations, err}
+	}
+	n.established = n.authorities
+	if previous := k.current.Load(); previous != nil {
+		if _, err := s.validateCertificate(certificate, previous.established, time.Now()); err != nil {
+			n.established = previous.established
+		}
 	}
 	n.peers = s.serverConfig(n, tls.RequireAndVerifyClientCert)
 	n.clients = s.serverConfig(n, s.Clients)

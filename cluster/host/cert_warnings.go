@@ -37,6 +37,10 @@ func (s *security) keyringWarnings() (list []string) {
 			"refuse it. Create it again with all names (--host of `lockstep certs`). If you dropped a name on "+
 			"purpose, restart the node.", strings.Join(lost, ", ")))
 	}
+	if s.keyring.HasNewAuthority() {
+		list = append(list, "The new certificate is from a new CA, so clients that have only the old CA refuse it. "+
+			"Give all clients the new CA, and then restart the node to end this warning.")
+	}
 	if err := s.keyring.CheckRevocation(); err != nil {
 		list = append(list, fmt.Sprintf("A restart would fail: %v.", err))
 	}

@@ -38,7 +38,8 @@ func TestANodeWarnsOfACertificateThatLostItsNames(t *testing.T) {
 	eventually(t, "the warning ends", func() bool { return len(m.host.certificateWarnings()) == 0 })
 }
 
-// The warning ends when the peer trusts the new CA, although this node reloads nothing then.
+// The warning about the peer ends when that trusts the new CA, although this node reloads nothing
+// then. The warning about clients stays. The peer, which gets the CA first, has neither.
 func TestANodeWarnsOfACAThatItsPeerDoesNotTrust(t *testing.T) {
 	old, next := certificatetest.New(t), certificatetest.New(t)
 	g := newGroup(t, 2, func(c *Config) {
@@ -57,8 +58,13 @@ func TestANodeWarnsOfACAThatItsPeerDoesNotTrust(t *testing.T) {
 	require.Contains(t, changed.statusPage(), warning)
 
 	trust(t, &peer.config, old, next)
-	eventually(t, "the warning ends", func() bool { return len(changed.host.certificateWarnings()) == 0 })
-	require.Empty(t, peer.host.certificateWarnings())
+	eventually(t, "the warning ends", func() bool { return len(changed.host.certificateWarnings()) == 1 })
+	require.Contains(t, changed.host.certificateWarnings()[0], "is from a new CA")
+
+	issued, err = next.Node("test", 2, certificatetest.Hosts, time.Hour)
+	old.Write("node-2", issued, err)
+	require.NoError(t, peer.host.security.keyring.Load())
+	require.Empty(t, peer.host.security.keyringWarnings())
 }
 
 // trust writes the CAs to the node's CA file.
