@@ -78,8 +78,9 @@
 //   - A waiting call counts towards server.watchers-max. If it fails, the node deletes its key, if
 //     need be after an outage. The key remains if the node crashes or stops before that: the client
 //     must then call again with the same lease, which keeps its place, or revoke the lease.
-//   - If the write of a call's key has an unknown outcome, the node writes the key again. Watchers
-//     and observers may see both writes.
+//   - If the write of a call's key has an unknown outcome, the node writes the key again, and
+//     watchers may see both writes. If the client leaves or the outage lasts for 7 s more, the call
+//     fails, and its key can remain, as in etcd.
 //   - A second call with the same lease writes the key again, and only the latest call deletes the
 //     key when it is cancelled. If that is a delayed first call, the second fails with "session is
 //     expired". Campaign fails if its key was deleted while it waited.

@@ -13,7 +13,6 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/internal/lib/etcdcaller"
 	"github.com/lockstepdb/lockstep/kv"
@@ -71,10 +70,6 @@ func (s leaseService) LeaseRevoke(ctx context.Context, q *pb.LeaseRevokeRequest)
 // each would wait for its own fsync, and a client could renew only few leases.
 const renewalsMax = 256
 
-// renewalTimeout is how long a keep-alive is retried for a caller that stays on its node, as in
-// etcd. The stream then ends, so that no client is trapped on a node that is cut off.
-const renewalTimeout = 7 * time.Second
-
 // renewalReserver is a Node that bounds the memory of the keep-alives in flight.
 type renewalReserver interface {
 	// ReserveRenewal reserves memory for one goroutine. It returns nil if there is no room.
@@ -130,7 +125,8 @@ func isUnavailable(err error) bool { return status.Code(Error(err)) == codes.Una
 // receiveKeepAlives starts a renewal for each request. cancel aborts all renewals in flight.
 func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.CancelCauseFunc,
 	stream pb.Lease_LeaseKeepAliveServer, renewals chan<- *renewal) error {
-	caller := etcdcaller.FromContext(ctx)
+	// The retries end, so that no client is trapped on a node that is cut off.
+	timeout := retryTimeoutOf(etcdcaller.FromContext(ctx), etcdRequestTimeout)
 	for {
 		q, err := stream.Recv()
 		if errors.Is(err, io.EOF) {
@@ -147,7 +143,7 @@ func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.Canc
 			return ctx.Err()
 		}
 		s.startRenewal(ctx, func() {
-			if r.response, r.err = s.renew(ctx, caller, q.ID); isUnavailable(r.err) {
+			if r.response, r.err = s.renew(ctx, q.ID, timeout); isUnavailable(r.err) {
 				cancel(r.err)
 			}
 			close(r.done)
@@ -172,14 +168,10 @@ func (s leaseService) startRenewal(ctx context.Context, renew func()) {
 	})
 }
 
-// renew executes one keep-alive.
-func (s leaseService) renew(ctx context.Context, c etcdcaller.Caller, id int64) (*pb.LeaseKeepAliveResponse, error) {
+// renew executes one keep-alive. timeout is that of retry.
+func (s leaseService) renew(ctx context.Context, id int64, timeout time.Duration) (*pb.LeaseKeepAliveResponse, error) {
 	if id > 0 {
-		var reply cluster.Reply
-		err := s.retryFor(ctx, c, renewalTimeout, func() (err error) {
-			reply, err = s.propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: uint64(id)}, 0)
-			return err
-		})
+		reply, err := s.proposeIdempotent(ctx, timeout, &kv.Command{Kind: kv.KeepAlive, Lease: uint64(id)}, 0)
 		switch reason := reasonOf(err); {
 		case err == nil:
 			// The header has the revision at which the lease was renewed, because at a later one

@@ -11,7 +11,6 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/internal/lib/invariant"
@@ -22,12 +21,14 @@ import (
 // participant writes NAME/LEASE, and the key with the lowest create revision holds the lock. A node
 // keeps only a cache of that order.
 //
-// No client library repeats a call of these services. So once a call may have written its key, it
+// No client library repeats a call of these services. So once a call has written its key, it
 // outlasts any outage or overload: the key of a failed call would win without its caller knowing.
 
 const (
 	// defaultLeaseSeconds is the TTL of the lease that is granted for a request without one.
 	defaultLeaseSeconds = 60
+	// stopDequeueTimeout is how long the deletion of a waiter's key may delay a graceful stop.
+	stopDequeueTimeout = 2 * time.Second
 	// queueKeyBytes is the memory that reading a queue needs for each key.
 	queueKeyBytes = 128
 )
@@ -96,8 +97,10 @@ func (s *service) enqueue(ctx context.Context, name []byte, lease int64, value [
 	// The outcome is needed even if the client cancels, since the key must then be removed.
 	size := len(w.key) + len(value)
 	reply, err := s.propose(context.WithoutCancel(ctx), command, size)
-	if reasonOf(err) == outcome.ReasonOutcomeUnknown {
-		if second, secondErr := s.proposeIdempotent(ctx, command, size); secondErr == nil {
+	// The write is not repeated for long, or after the client has left. That may have called
+	// another node by then, and a late write would replace its value or cost it its place.
+	if reasonOf(err) == outcome.ReasonOutcomeUnknown && ctx.Err() == nil {
+		if second, secondErr := s.proposeIdempotent(ctx, etcdRequestTimeout, command, size); secondErr == nil {
 			reply, err = second, nil
 		}
 	}
@@ -169,7 +172,7 @@ func (w *waiter) findPredecessor(ctx context.Context) (key []byte, revision uint
 // rewrite makes this call the last one that has written the key. Before it reports the lock, that
 // disables a dequeue that another call with the same lease may have proposed.
 func (w *waiter) rewrite(ctx context.Context) error {
-	reply, err := w.proposeIdempotent(ctx, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
+	reply, err := w.proposeIdempotent(ctx, noTimeout, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
 		Compares: []kv.Compare{{Key: w.key, Target: kv.CompareCreateRevision, Relation: kv.Equal, Number: w.created}},
 		Then:     []kv.Op{{Kind: kv.OpPut, Key: w.key, KeepValue: true, KeepLease: true}},
 	}}, len(w.key))
@@ -179,23 +182,23 @@ func (w *waiter) rewrite(ctx context.Context) error {
 	return err
 }
 
-// dequeue deletes the waiter's key, unless a later call has written it. If this node stops
-// without a quorum, the key stays until its lease expires.
+// dequeue deletes the waiter's key, unless a later call has written it. It outlasts the call and
+// any outage. If this node stops without a quorum, the key stays until its lease expires.
 func (w *waiter) dequeue(ctx context.Context) {
-	_, _ = w.proposeIdempotent(ctx, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	w.start(func() {
+		defer cancel()
+		if _, _, draining := receive(w.service, ctx.Done(), w.node.Draining()); draining {
+			grace, stop := w.withTimeout(ctx, stopDequeueTimeout)
+			defer stop()
+			receive(w.service, grace.Done(), nil)
+		}
+	})
+	_, _ = w.proposeIdempotent(ctx, noTimeout, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
 		Compares: []kv.Compare{{Key: w.key, Target: kv.CompareModRevision, Relation: kv.Equal, Number: w.written}},
 		Then:     []kv.Op{{Kind: kv.OpDelete, Key: w.key}},
 	}}, len(w.key))
-}
-
-// proposeIdempotent repeats a command until its outcome is known, even after the client has left.
-func (s *service) proposeIdempotent(ctx context.Context, c *kv.Command, bytes int) (reply cluster.Reply, err error) {
-	ctx = context.WithoutCancel(ctx)
-	err = s.retry(ctx, noTimeout, func() (err error) {
-		reply, err = s.propose(ctx, c, bytes)
-		return err
-	})
-	return reply, err
 }
 
 // readQueue reads keys of a lock or an election linearizably: at least own and the key before it,

@@ -8,13 +8,18 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc/status"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/internal/lib/etcdcaller"
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 const (
-	// retryInterval is the pause between two attempts of a step.
-	retryInterval = 100 * time.Millisecond
+	// The pause between two attempts of a step doubles from retryPauseMin to retryPauseMax.
+	retryPauseMin = 100 * time.Millisecond
+	retryPauseMax = 800 * time.Millisecond
+	// etcdRequestTimeout is how long etcd waits for a write, and retries a keep-alive.
+	etcdRequestTimeout = 7 * time.Second
 	// noTimeout makes retry continue until the call ends or the node stops.
 	noTimeout time.Duration = math.MaxInt64
 )
@@ -32,12 +37,13 @@ func isResumable(err error) bool {
 // retry repeats an idempotent step while its failure may be temporary. It begins no attempt after
 // the timeout, but lets a running one finish.
 func (s *service) retry(ctx context.Context, timeout time.Duration, step func() error) error {
-	for began := s.now(); ; {
+	began := s.now()
+	for length := retryPauseMin; ; length = min(2*length, retryPauseMax) {
 		err := step()
 		if !isResumable(err) || s.now().Sub(began) >= timeout {
 			return err
 		}
-		pause, cancel := s.withTimeout(ctx, retryInterval)
+		pause, cancel := s.withTimeout(ctx, length)
 		_, _, draining := receive(s, pause.Done(), s.node.Draining())
 		cancel()
 		switch {
@@ -49,11 +55,21 @@ func (s *service) retry(ctx context.Context, timeout time.Duration, step func() 
 	}
 }
 
-// retryFor is retry for a step of a stream. A caller that resumes the stream gets the first error
-// instead, because another node may serve it at once.
-func (s *service) retryFor(ctx context.Context, c etcdcaller.Caller, timeout time.Duration, step func() error) error {
+// retryTimeoutOf returns the timeout of retry for a step of a stream. It is 0 for a caller that
+// resumes the stream, because another node may serve that at once.
+func retryTimeoutOf(c etcdcaller.Caller, timeout time.Duration) time.Duration {
 	if !c.StaysOnNode() {
-		return step()
+		return 0
 	}
-	return s.retry(ctx, timeout, step)
+	return timeout
+}
+
+// proposeIdempotent is propose with retry, for a command that may be applied twice.
+func (s *service) proposeIdempotent(ctx context.Context, timeout time.Duration, c *kv.Command,
+	bytes int) (reply cluster.Reply, err error) {
+	err = s.retry(ctx, timeout, func() (err error) {
+		reply, err = s.propose(ctx, c, bytes)
+		return err
+	})
+	return reply, err
 }

@@ -30,6 +30,8 @@ type Watches struct {
 	barrier *progressBarrier // nil unless a progress request is pending
 
 	fragmentBytes knobs.Knob
+	// acknowledged is service.acknowledgedRevision when the newest watcher began.
+	acknowledged uint64
 }
 
 // WatchDriver performs the effects that Watches decides on. Its methods must not call Watches.
@@ -118,7 +120,7 @@ func (s *Watches) currentHeader() *pb.ResponseHeader {
 func (s *Watches) Begin(id int64, q *pb.WatchCreateRequest, after uint64) {
 	m := s.driver.Machine()
 	if q.StartRevision != 0 {
-		after = m.Revision()
+		after = max(m.Revision(), s.acknowledged) // no older than the client's last write
 	}
 	s.open[id] = &watcher{id: id, request: q, startsAtCompacted: q.StartRevision <= etcdRevision(m.Compacted())}
 	s.driver.Send(&pb.WatchResponse{Header: s.driver.Header(after), WatchId: id, Created: true})

@@ -128,7 +128,7 @@ func (w *watchStream) create(q *pb.WatchCreateRequest) {
 	ctx, cancel := context.WithCancel(w.ctx)
 	var changes Watcher
 	var after uint64
-	err := w.retryFor(ctx, w.caller, noTimeout, func() (err error) {
+	err := w.retry(ctx, retryTimeoutOf(w.caller, noTimeout), func() (err error) {
 		changes, after, err = w.subscribe(ctx, q)
 		return err
 	})
@@ -146,6 +146,7 @@ func (w *watchStream) create(q *pb.WatchCreateRequest) {
 	}
 	w.withWatches(func() {
 		w.open[id] = one
+		w.watches.acknowledged = w.acknowledgedRevision.Load()
 		w.watches.Begin(id, q, after)
 		if err != nil {
 			w.watches.Compacted(id)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"sync"
 	"testing"
 	"time"
@@ -273,6 +274,34 @@ func TestLockWhoseWriteHasAnUnknownOutcome(t *testing.T) {
 		gates[m.id].Unlock()
 	}
 	require.NoError(t, <-result)
+}
+
+// The client may call another node next, and a late write would replace what it proclaims there.
+func TestACampaignWhoseClientHasLeftIsNotWrittenAgain(t *testing.T) {
+	g := newGroup(t, 3, func(c *Config) { c.Server.RequestTimeout = Duration(time.Second) }).withEtcd()
+	network := g.withNetwork()
+	lease := int64(g.start().grant())
+	c := g.follower().locks()
+	ctx, cancel := context.WithCancel(t.Context())
+	network.isolated.Store(c.member)
+	go func() { _, _ = c.campaign(ctx, lease, nil) }()
+	c.awaitLog("method=campaign")
+	cancel()
+	ended := regexp.MustCompile(`lockstep_requests_total\{.*method="campaign".*\} 1`)
+	eventually(t, "the call ends during the outage", func() bool { return ended.MatchString(c.metrics()) })
+}
+
+func TestAWaiterDoesNotHoldUpTheStopOfALeaderWithoutAQuorum(t *testing.T) {
+	g := newGroup(t, 3, withoutRequestTimeout).withEtcd()
+	network := g.withNetwork()
+	c, ctx := g.start().leader().locks(), testContext(t)
+	c.grantLeases(ctx, 2)
+	require.NoError(t, c.lock(ctx, 1))
+	second := c.waitForLock(ctx, 2)
+	network.isolated.Store(c.member)
+	c.stop()
+	require.ErrorIs(t, <-second, rpctypes.ErrGRPCStopped)
+	require.NotContains(t, c.logs.String(), "connections were cut")
 }
 
 func TestObserveSendsEachLeaderAndValue(t *testing.T) {

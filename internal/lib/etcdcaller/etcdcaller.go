@@ -56,6 +56,8 @@ func (c Caller) WaitsForLeader(method string) bool {
 		return false
 	case "LeaseKeepAlive":
 		return c.StaysOnNode()
+	case "Lock", "Campaign": // as in etcd, a leader is required only when the call arrives
+		return true
 	}
 	return !c.RequiresLeader && !c.Repeats(method)
 }

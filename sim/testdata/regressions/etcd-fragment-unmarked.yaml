@@ -1,7 +1,7 @@
 # With the bug etcd-fragment-unmarked of sim/bugs (the fragments of a watch response are not marked, so that each seems complete)
 # this run fails the check "watch".
 version: 1
-seed: 29
+seed: 97
 profile: etcd
 nodes: 1
 spares: 1

@@ -1,7 +1,7 @@
 # With the bug etcd-watch-resumes-late of sim/bugs (the start revision of a watch is taken for one of the store, which is one lower)
 # this run fails the check "watch".
 version: 1
-seed: 2
+seed: 3
 profile: etcd
 nodes: 1
 safety: 13.198s

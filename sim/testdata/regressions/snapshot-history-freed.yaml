@@ -1,7 +1,7 @@
 # With the bug snapshot-history-freed of sim/bugs (what is compacted while a snapshot is written is freed before the snapshot has it)
 # this run fails the check "panic".
 version: 1
-seed: 6
+seed: 8
 profile: standard
 nodes: 6
 safety: 41.059s

@@ -16,6 +16,8 @@
 //     ignored. server.allowed-hosts also applies with TLS, and responds with 403 instead of 421.
 //   - HTTP/2 needs TLS and a client that also offers HTTP/1.1; other HTTP/2 requests get 415. One
 //     connection carries either gRPC or other requests, so a proxy must separate the two.
+//   - A node that has not been ready since its start lets a call wait for server.request-timeout,
+//     where etcd has no limit. It refuses a status request at once.
 //   - /debug is not served. Go's profiles are on the admin address.
 //
 // A metric of etcd that has no meaning in Lockstep is omitted, not exported as a constant. The

@@ -41,14 +41,15 @@ func (c *callState) delayRefusal(err error) {
 }
 
 // awaitFirstReadiness refuses a call of the gateway on a node that has not been ready since its
-// start. A caller that stays on its node first waits, as calls by gRPC do: see ServeEtcd.
+// start. A caller that stays on its node first waits, as calls by gRPC do: see ServeEtcd. That wait
+// has a limit, since HTTP/1.1 does not notice a client's departure before its body is read.
 func (s *Server) awaitFirstReadiness(c *callState) error {
 	select {
 	case <-s.WasReady:
 		return nil
 	default:
 	}
-	if s.UnreadyReason() != "" && c.etcdCaller().StaysOnNode() {
+	if s.UnreadyReason() != "" && c.etcdCaller().StaysOnNode() && c.method != service.MethodStatus {
 		select {
 		case <-s.WasReady:
 			return nil
