@@ -3,6 +3,7 @@ package grpcapi
 import (
 	"net"
 	"slices"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -35,16 +36,17 @@ func (s *Server) NewEtcdServer() *grpc.Server {
 	return g
 }
 
+// firstReadinessInterval is how often a node that starts checks whether it is ready. It is short,
+// because clients wait for that to resume their watches.
+const firstReadinessInterval = 20 * time.Millisecond
+
 // ServeEtcd serves g on l, but accepts connections only after the node has first become ready, as
 // etcd does. clientv3 balances its requests over all nodes that complete a handshake, and does not
 // retry a refused write on another node. So while one node of three recovers, a third of the writes
 // would fail.
 func (s *Server) ServeEtcd(g *grpc.Server, l net.Listener) error {
-	s.readiness.subscribe() // its polling closes s.WasReady, unless a client asks first
-	select {
-	case <-s.WasReady:
-	case <-s.Draining:
+	for s.UnreadyReason() != "" && !s.IsDraining() { // that call also closes s.WasReady
+		time.Sleep(firstReadinessInterval)
 	}
-	s.readiness.unsubscribe()
 	return g.Serve(l) // after Stop, Serve only closes the listener
 }
