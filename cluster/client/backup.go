@@ -30,7 +30,7 @@ func (c *Client) Backup(ctx context.Context, w io.Writer, progress func(done, of
 	}
 	var refused, last *RefusedError
 	for i, address := range addresses {
-		d := &download{client: c, to: w, progress: progress}
+		d := &download{client: c, to: w, progress: progress, isLast: i+1 == len(addresses)}
 		err := d.run(ctx, address, request)
 		if err == nil || !errors.As(err, &refused) {
 			return err
@@ -55,6 +55,7 @@ type download struct {
 	to          io.Writer
 	progress    func(done, of uint64)
 	done, total uint64
+	isLast      bool // there is no other node to try
 	again       bool // the node has refused the client's identity
 }
 
@@ -77,8 +78,9 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	var err error
 	n := c.nodeByNumber(number)
 	if !n.verified.Load() || d.again {
-		// The check has a timeout, which must not include the lookup. It reports any failure.
-		_ = n.awaitConnectionUntil(ctx)
+		if d.isLast { // the check has a timeout, which a slow lookup would use up
+			_ = n.awaitConnectionUntil(ctx)
+		}
 		err = c.verify(ctx, number)
 	}
 	if err == nil {

@@ -1,8 +1,8 @@
 package host
 
 import (
-	"cmp"
 	"context"
+	"strings"
 	"sync"
 	"time"
 
@@ -41,8 +41,11 @@ func (h *Host) form(ctx context.Context) error {
 			i.mu.Lock()
 			missing := i.formation.Missing()
 			i.mu.Unlock()
-			h.log.Info("waiting for founding nodes", "for", missing, "advice", cmp.Or(h.loopbackWarning,
-				"start them, and check their addresses in peers, the name servers, and that no firewall blocks them"))
+			advice := "start them, and check their addresses in peers, the name servers, and that no firewall blocks them"
+			if strings.Contains(h.loopbackWarning, "peer-address") {
+				advice = h.loopbackWarning
+			}
+			h.log.Info("waiting for founding nodes", "for", missing, "advice", advice)
 		case <-check.C:
 			check.Reset(drainInterval)
 			i.mu.Lock()

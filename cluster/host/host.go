@@ -169,7 +169,7 @@ func openHost(c Config, d Dependencies, dir *directory, a *applicant) (*Host, er
 	}
 	h := newHost(c, d, listeners)
 	h.security, h.descriptors, h.applicant, h.previous = sec, descriptors, a, dir.last
-	h.loopbackWarning = loopbackWarning(&c, listeners, net.DefaultResolver.LookupHost)
+	h.loopbackWarning = loopbackWarning(&c, listeners)
 	if err := h.open(d, dir); err != nil {
 		listeners.close()
 		return nil, err

@@ -1,10 +1,7 @@
 package host
 
 import (
-	"context"
 	"net"
-	"os"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -20,34 +17,12 @@ func (l boundListener) Addr() net.Addr { return &net.TCPAddr{IP: net.ParseIP(l.i
 
 func TestLoopbackWarning(t *testing.T) {
 	t.Parallel()
-	machine, err := os.Hostname()
-	require.NoError(t, err)
-	isOrdinary := !strings.Contains(machine, "localhost") && net.ParseIP(machine) == nil
-	resolve := func(_ context.Context, host string) ([]string, error) {
-		return []string{map[string]string{"own": "127.0.1.1", "near": "127.0.1.2", "far": "10.0.0.2"}[host]}, nil
+	warning := func(listen, bound string) string {
+		address, l := net.JoinHostPort(listen, "1"), boundListener{ip: bound}
+		return loopbackWarning(&Config{PeerAddress: address, AdminAddress: address}, Listeners{Peer: l, Admin: l})
 	}
-	for _, c := range []struct {
-		listen, bound, peers string
-		warns                bool
-	}{
-		{"own", "127.0.1.1", "own far", true},
-		{"own", "127.0.1.1", "own near far", true},
-		{machine, "127.0.1.1", "own", isOrdinary},
-		{machine, "127.0.1.1", "own near", false},
-		{"own", "127.0.1.1", "own near", false},
-		{"own", "127.0.1.1", "own", false},
-		{"own", "10.0.0.1", "own far", false},
-		{"localhost", "127.0.0.1", "own far", false}, // as with a proxy on the same machine
-		{"127.0.1.1", "127.0.1.1", "own far", false},
-	} {
-		config := Config{PeerAddress: net.JoinHostPort(c.listen, "1")}
-		for host := range strings.FieldsSeq(c.peers) {
-			config.Peers = append(config.Peers, Peer{Peer: host + ":1"})
-		}
-		warning := loopbackWarning(&config, Listeners{Peer: boundListener{ip: c.bound}}, resolve)
-		require.Equal(t, c.warns, warning != "", "%+v", c)
-		if c.warns {
-			require.Contains(t, warning, "peer-address "+strings.ToLower(c.listen)+" is 127.0.1.1")
-		}
-	}
+	require.Contains(t, warning("own", "127.0.1.1"), ": peer-address own is 127.0.1.1. ")
+	require.Empty(t, warning("own", "10.0.0.1"))
+	require.Empty(t, warning("localhost", "127.0.0.1"))
+	require.Empty(t, warning("127.0.1.1", "127.0.1.1"))
 }

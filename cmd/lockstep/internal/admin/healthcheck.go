@@ -141,6 +141,6 @@ not ready, and with code 69 if the node does not respond.`,
 	}
 	config.AddFlags(c.Flags())
 	c.Flags().BoolVar(&live, "live", false, "check only whether the process responds")
-	c.Flags().Duration("timeout", 3*time.Second, "how long the command may take")
+	c.Flags().Duration("timeout", 3*time.Second, "how long the command may take; slow name lookups add to the default")
 	return c
 }

@@ -38,7 +38,7 @@ func AddClientFlags(c *cobra.Command, timeout time.Duration) {
 		}
 		return pflag.NormalizedName(name)
 	})
-	c.Flags().Duration("timeout", timeout, "how long the command may take")
+	c.Flags().Duration("timeout", timeout, "how long the command may take; slow name lookups add to the default")
 	input.PathVar(c.Flags(), new(string), "token-file",
 		"", "file with the access token (environment: the token itself in "+TokenVariable+")")
 	input.Optional(c.Flags(), "token-file")
@@ -216,7 +216,7 @@ func WithLongLivedClient(c *cobra.Command, f func(context.Context, *client.Clien
 	if _, isLimited := ctx.Deadline(); c.Flags().Changed("timeout") || (wait > 0 && !isLimited) {
 		go awaitLookup(ctx, c, o.Addresses...)
 	} else {
-		_ = awaitLookup(ctx, c, o.Addresses...)
+		_ = awaitLookupBriefly(c, o.Addresses...)
 	}
 	return ClientError(f(c.Context(), cl))
 }

@@ -10,8 +10,13 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// lookupQuietTime is how long a lookup must last before it is reported.
-const lookupQuietTime = 2 * time.Second
+const (
+	// lookupQuietTime is how long a lookup must last before it is reported.
+	lookupQuietTime = 2 * time.Second
+	// lookupWaitMax is how long a lookup may delay a default timeout. It covers two silent name
+	// servers, and is shorter than the failure of all.
+	lookupWaitMax = 11 * time.Second
+)
 
 // awaitLookup waits until one of the addresses can be dialled, or else returns the error of a
 // lookup. It reports a long wait on stderr.
@@ -34,6 +39,13 @@ func awaitLookup(ctx context.Context, c *cobra.Command, addresses ...string) (er
 	return err
 }
 
+// awaitLookupBriefly is awaitLookup before a default timeout begins.
+func awaitLookupBriefly(c *cobra.Command, addresses ...string) error {
+	ctx, cancel := context.WithTimeout(c.Context(), lookupWaitMax)
+	defer cancel()
+	return awaitLookup(ctx, c, addresses...)
+}
+
 // DialTimeout applies --timeout to a command that dials with lookup.Command instead of a client. It
 // waits for the lookup of an address, and returns its error and the context for that node.
 type DialTimeout func(address string) (context.Context, context.CancelFunc, error)
@@ -47,7 +59,7 @@ func NewDialTimeout(c *cobra.Command, timeout time.Duration) DialTimeout {
 			ctx, cancel := context.WithDeadline(c.Context(), deadline)
 			return ctx, cancel, awaitLookup(ctx, c, address)
 		}
-		err := awaitLookup(c.Context(), c, address)
+		err := awaitLookupBriefly(c, address)
 		ctx, cancel := context.WithTimeout(c.Context(), timeout)
 		return ctx, cancel, err
 	}

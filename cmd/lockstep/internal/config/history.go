@@ -22,7 +22,8 @@ func (e Effective) HistoryWarnings() (warnings []string) {
 	if c.KV.HistoryFixed && !e.historyFixedAsWritten {
 		warnings = append(warnings, fmt.Sprintf("setting kv.history-bytes, or shortening kv.history-time, turns on "+
 			"kv.history-fixed: a new cluster's history ends at %v or after %v, whichever comes first; "+
-			"set kv.history-fixed if you want that, or else use `lockstep kv limits --history-spare-bytes`",
+			"set kv.history-fixed if you want that, or else remove the setting, and run "+
+			"`lockstep kv limits --history-bytes SIZE --history-spare-bytes 2GiB`",
 			c.KV.HistoryBytes, c.KV.HistoryTime))
 	}
 	if e.Origins["kv.history-bytes"].Layer != Default && c.KV.HistoryBytes != e.Config.KV.HistoryBytes {
