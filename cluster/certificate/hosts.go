@@ -5,27 +5,34 @@ import (
 	"net"
 	"slices"
 	"strings"
+	"sync"
 )
 
-// usedHostsMax bounds Keyring.usedHosts, since a wildcard covers any number of names.
+// usedHostsMax bounds usedHosts, since a wildcard covers any number of names.
 const usedHostsMax = 64
+
+// usedHosts holds the hosts that Keyring.RecordHost has recorded.
+type usedHosts struct {
+	mu    sync.Mutex
+	hosts []string
+}
 
 // RecordHost records that clients reach the node at a DNS name or IP address, for LostHosts. It
 // ignores a host that the current certificate does not cover, since no client relies on that one.
 func (k *Keyring) RecordHost(host string) {
 	host = strings.ToLower(host)
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if len(k.usedHosts) < usedHostsMax && !slices.Contains(k.usedHosts, host) && k.covers(host) {
-		k.usedHosts = append(k.usedHosts, host)
+	k.used.mu.Lock()
+	defer k.used.mu.Unlock()
+	if len(k.used.hosts) < usedHostsMax && !slices.Contains(k.used.hosts, host) && k.covers(host) {
+		k.used.hosts = append(k.used.hosts, host)
 	}
 }
 
 // LostHosts returns the recorded hosts that the current certificate no longer covers.
 func (k *Keyring) LostHosts() []string {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return slices.DeleteFunc(slices.Clone(k.usedHosts), k.covers)
+	k.used.mu.Lock()
+	defer k.used.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(k.used.hosts), k.covers)
 }
 
 func (k *Keyring) covers(host string) bool {

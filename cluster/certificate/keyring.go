@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"os"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -56,9 +55,7 @@ func (e *ExpiredError) Unwrap() error { return e.Err }
 type Keyring struct {
 	settings Settings
 	current  atomic.Pointer[loadedKeys]
-
-	mu        sync.Mutex
-	usedHosts []string // see RecordHost
+	used     *usedHosts // a pointer, so that a Keyring stays comparable
 }
 
 // loadedKeys is the immutable result of one Load.
@@ -73,7 +70,7 @@ type loadedKeys struct {
 
 // Open reads the files of s. Any error is a *FileError.
 func Open(s Settings) (*Keyring, error) {
-	k := &Keyring{settings: s}
+	k := &Keyring{settings: s, used: &usedHosts{}}
 	if err := k.Load(); err != nil {
 		return k, err
 	}

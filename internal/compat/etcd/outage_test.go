@@ -64,7 +64,7 @@ type outageClient struct {
 	name           []byte
 	lease          int64
 	holder         *electionpb.LeaderKey
-	isOpen         func()          // tells that a call has begun to wait
+	isOpen         func()          // signals that a call has begun to wait
 	leaderless     <-chan struct{} // closed when the outage begins
 	recovered      <-chan struct{} // closed when it is over, and the holder has left
 	err            error

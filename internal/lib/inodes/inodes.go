@@ -11,7 +11,7 @@ import (
 // ErrUsedUp means that a file system has free bytes, but no free inode. It matches syscall.ENOSPC.
 var ErrUsedUp = fmt.Errorf("%w, because no inode is free", syscall.ENOSPC)
 
-// Advice tells an operator what to do about ErrUsedUp.
+// Advice says what to do about ErrUsedUp.
 const Advice = "delete other programs' files (`df -i` counts the inodes), or enlarge the file system"
 
 // Explain returns ErrUsedUp if that is why a file or directory could not be created in dir with
