@@ -112,7 +112,9 @@ func onEtcdServerCheck(w *World, ev *event) {
 	_, isMember := w.budget.latest.Find(p.id)
 	isLost := w.healed && (p.permanentFault != "" || !isMember)
 	for _, k := range s.calls {
-		if everySecond && (isCut || (isLost && (k.isLockCall() || k.staysOnNode()))) {
+		if everySecond && isLost && k.isLockCall() {
+			k.kill() // an abandoned call would still try to delete its key
+		} else if everySecond && (isCut || (isLost && k.staysOnNode())) {
 			k.abandon()
 		} else if drains {
 			k.wake(0)

@@ -35,6 +35,8 @@ func newQueueNode(t require.TestingT) *queueNode {
 	return n
 }
 
+func (*queueNode) Draining() <-chan struct{} { return nil }
+
 // step calls f, and then delivers what the watchers can take.
 func (n *queueNode) step(f func()) {
 	n.mu.Lock()

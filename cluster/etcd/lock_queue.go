@@ -115,7 +115,11 @@ func (w *waiter) wait(ctx context.Context) (revision uint64, err error) {
 		n.ReleaseRequest(ctx)
 	}
 	defer w.queues.retain(w.name)()
-	predecessor, revision, err := w.findPredecessor(context.WithoutCancel(ctx))
+	first := ctx
+	if w.existed { // the first read decides whether the key may be deleted
+		first = context.WithoutCancel(ctx)
+	}
+	predecessor, revision, err := w.findPredecessor(first)
 	if predecessor == nil && w.existed {
 		// The lease may have held the lock before this call, so the key must stay in any case.
 		return revision, err

@@ -213,7 +213,7 @@ func TestOnlyProbesAreServedBeforeTheNodeWasReady(t *testing.T) {
 		const stale = `{"key":"YQ==","serializable":true}`
 		require.Equal(t, "200 ok", g.call("GET /livez", ""))
 		require.Regexp(t, `^503`, g.call("OPTIONS /", ""))
-		require.Regexp(t, `^503 {"code":14,`, g.call("POST /v3/kv/range", stale))
+		require.Regexp(t, `^503 {"code":14,`, g.call("POST /v3/kv/range", stale, "Grpc-Timeout", "50m"))
 		conn := g.dial(g.security...)
 		conn.Connect()
 		g.node.set(func(s *cluster.Status) { s.Ready = true })

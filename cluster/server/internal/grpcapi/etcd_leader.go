@@ -44,21 +44,15 @@ func (c *callState) delayRefusal(err error) {
 // start. A caller that stays on its node first waits, as calls by gRPC do: see ServeEtcd. That wait
 // has a limit, since HTTP/1.1 does not notice a client's departure before its body is read.
 func (s *Server) awaitFirstReadiness(c *callState) error {
-	select {
-	case <-s.WasReady:
-		return nil
-	default:
-	}
-	if s.UnreadyReason() != "" && c.etcdCaller().StaysOnNode() && c.method != service.MethodStatus {
+	if !s.wasReady() && c.etcdCaller().StaysOnNode() && c.method != service.MethodStatus {
 		select {
 		case <-s.WasReady:
-			return nil
 		case <-time.After(s.RequestTimeout):
 		case <-c.Done():
 		case <-s.Draining:
 		}
 	}
-	if s.UnreadyReason() != "" {
+	if !s.wasReady() {
 		return rpctypes.ErrGRPCNoLeader
 	}
 	return nil

@@ -45,8 +45,18 @@ const firstReadinessInterval = 20 * time.Millisecond
 // retry a refused write on another node. So while one node of three recovers, a third of the writes
 // would fail.
 func (s *Server) ServeEtcd(g *grpc.Server, l net.Listener) error {
-	for s.UnreadyReason() != "" && !s.IsDraining() { // that call also closes s.WasReady
+	for !s.wasReady() && !s.IsDraining() {
 		time.Sleep(firstReadinessInterval)
 	}
 	return g.Serve(l) // after Stop, Serve only closes the listener
+}
+
+// wasReady reports whether the node has been ready since its start.
+func (s *Server) wasReady() bool {
+	select {
+	case <-s.WasReady:
+		return true
+	default:
+		return s.UnreadyReason() == "" // which closes WasReady
+	}
 }
