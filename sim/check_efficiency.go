@@ -39,8 +39,10 @@ type replicationState struct {
 	replicatingStep int    // the value of World.nodeSteps when probing ended
 	sentStep        int    // the value of World.nodeSteps when sent was set
 	match           uint64 // the highest acknowledged index
+	asked           uint64 // the index after which the newest append begins
 	// rejected is the lowest index that the follower has rejected since it last accepted an append,
-	// and stepsBack how often that index has fallen.
+	// and stepsBack how often that index has fallen. Only the newest append counts, because the
+	// rejections of earlier ones may arrive in any order.
 	rejected  uint64
 	stepsBack int
 	// The leader's entries in (durable, appended] were waiting for its disk when probing ended.
@@ -77,6 +79,7 @@ func (e *efficiencyChecker) checkStep(p *process, events []cluster.Event, effect
 	for _, m := range effects.Messages {
 		switch m.GetType() {
 		case raftpb.MsgApp:
+			e.peerState(p, m.GetTo(), term).asked = m.GetIndex()
 			if n := len(m.GetEntries()); n > 0 {
 				e.checkAppend(p, m, term, wrote)
 			}
@@ -301,7 +304,7 @@ func (e *efficiencyChecker) checkAppendResponse(p *process, s *replicationState,
 			s.durable, s.appended = p.node.Marks().Last, e.w.checks.view(p).last()
 		}
 		s.match = max(s.match, m.GetIndex())
-	case s.rejected == 0 || m.GetIndex() < s.rejected:
+	case m.GetIndex() == s.asked && (s.rejected == 0 || m.GetIndex() < s.rejected):
 		s.probing, s.rejected = true, m.GetIndex()
 		if s.stepsBack++; s.stepsBack > stepsBackMax &&
 			s.stepsBack > stepsBackMax+e.countTerms(p)+e.countTerms(e.w.process(m.GetFrom())) {

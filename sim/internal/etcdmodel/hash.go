@@ -14,7 +14,9 @@ import (
 func (c *Call) checkHash(asked int64, response any, err error) string {
 	var f failures
 	f.add(rpctypes.ErrGRPCFutureRev, asked > c.oldest(true), asked > c.Revision())
-	f.add(rpctypes.ErrGRPCCompacted, c.Compacted() > max(asked, 0), false)
+	f.add(rpctypes.ErrGRPCCompacted, asked > 0 && c.Compacted() > asked, false)
+	// A hash of the newest revision starts over, and gives up after three compactions.
+	f.add(rpctypes.ErrGRPCRequestTooManyRequests, asked <= 0 && c.Compacted() >= c.oldest(true)+3, false)
 	if wrong := c.checkOutcome(&f, err); wrong != "" || err != nil {
 		return wrong
 	}
