@@ -178,6 +178,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			for i := range uint64(2000) {
 				m := message(raftpb.MsgAppResp, f.number, l.number, last.Term, 2000-i)
 				m.Reject = new(true)
+				w.stepWithMessage(l, message(raftpb.MsgApp, l.number, f.number, last.Term, 2000-i))
 				w.stepWithMessage(l, nil, received(m))
 			}
 		}},
