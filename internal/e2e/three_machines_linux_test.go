@@ -168,6 +168,10 @@ func (w *workstation) makeMistakes() {
 		// too.
 		"waiting for founding nodes": {serve + "--data-dir waiting --peer 1=$M1,2=10.0.0.8 2> log & " +
 			"until grep -s waiting.for log; do sleep 0.2; done; kill $!; wait", "firewall"},
+		"A name to listen on resolves to loopback": {`echo 127.0.1.1 db > hosts; ` +
+			`unshare -m sh -c "mount --bind hosts /etc/hosts && exec ` + serve +
+			`--data-dir named --peer 1=$M1,2=10.0.0.8 --http-address db:8081" 2> named.log & ` +
+			"until grep -s resolves.to named.log; do sleep 0.2; done; kill $!; wait", "/etc/hosts"},
 		"came back with another instance":                {serve, "if another machine runs node 1"},
 		"connection refused":                             {status + "--endpoint $M1:9082", "check that nodes run"},
 		"no connection in time":                          {"lockstep status --timeout 300ms --endpoint 10.0.0.9", "firewall"},
