@@ -23,6 +23,12 @@ func (d *generator) drawTransfereePlan() bool {
 	}
 	s.startWithDefaults(pick(s, 3, 5, 5))
 	p.Safety = 2 * second
+	if d.fork("long log").Below(4) == 0 { // so that a snapshot frees some of a low disk
+		p.Node.HistoryBytes, p.Clients.Padding, p.Clients.PaddingEvery = 500, 4000, 1
+		for at := second; at < 2*second; at += 20 * milli {
+			p.Operations = append(p.Operations, Operation{At: at, Do: Put, Key: "k1"})
+		}
+	}
 	first := s.Below(len(transfereeFlaws))
 	for i := range transfereeFlaws {
 		flaw := transfereeFlaws[(first+i)%len(transfereeFlaws)]
