@@ -53,9 +53,9 @@ type DialTimeout func(address string) (context.Context, context.CancelFunc, erro
 // NewDialTimeout returns a DialTimeout. A --timeout that the user gave begins now, and the default
 // begins after each lookup.
 func NewDialTimeout(c *cobra.Command, timeout time.Duration) DialTimeout {
-	deadline := time.Now().Add(timeout)
+	deadline, isGiven := time.Now().Add(timeout), c.Flags().Changed("timeout")
 	return func(address string) (context.Context, context.CancelFunc, error) {
-		if c.Flags().Changed("timeout") {
+		if isGiven {
 			ctx, cancel := context.WithDeadline(c.Context(), deadline)
 			return ctx, cancel, awaitLookup(ctx, c, address)
 		}
