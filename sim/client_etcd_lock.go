@@ -2,10 +2,13 @@ package sim
 
 import (
 	"cmp"
+	"context"
 	"fmt"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/internal/lib/etcdrequest"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -120,7 +123,7 @@ func (c *controller) checkAcquire(k *etcdCall, q, r *etcdmodel.LockMessage, err 
 // checkKeyAfterWait verifies what becomes of the key of a call of Lock or Campaign; see
 // package cluster/etcd. own is that key as the call wrote it.
 func (c *controller) checkKeyAfterWait(k *etcdCall, own *mvccpb.KeyValue, err error) string {
-	cannotDelete := k.writeFailed && k.server.p.shutdown != nil
+	cannotDelete := k.writeFailed && (k.server.p.shutdown != nil || k.deleteNanos >= etcdRequestNanos)
 	switch now := c.history.Get(string(own.Key), c.history.Revision()); {
 	case c.acquired[own.CreateRevision] && c.withdrawn[own.CreateRevision]:
 		return fmt.Sprintf("one call gets the lock with %s, and another call that fails deletes that key", own.Key)
@@ -128,6 +131,29 @@ func (c *controller) checkKeyAfterWait(k *etcdCall, own *mvccpb.KeyValue, err er
 		return fmt.Sprintf("it fails with %q, and leaves %s in the queue", status.Convert(err).Message(), own.Key)
 	}
 	return ""
+}
+
+// checkWaiterWrite verifies that Lock and Campaign write no later than on etcd, since their client
+// may use the key at another node by then. The returned function takes the write's outcome.
+func (k *etcdCall) checkWaiterWrite(ctx context.Context, c *kv.Command) func(error) {
+	if !k.isLockCall() {
+		return func(error) {}
+	}
+	p := k.server.p
+	if c.Txn != nil && len(c.Txn.Then) > 0 && c.Txn.Then[0].Kind == kv.OpDelete {
+		if k.deleteNanos >= etcdRequestNanos {
+			k.fail("it still tries to delete its key after %v", time.Duration(k.deleteNanos))
+		}
+		k.deleteBegan = cmp.Or(k.deleteBegan, new(p.clock.now(p.w.now)))
+		return func(error) { k.deleteNanos = p.clock.now(p.w.now) - *k.deleteBegan }
+	}
+	arrivedInOutage := !k.hasSubmitted && k.server.node.Status().Role.Leader == 0
+	return func(err error) {
+		ignoresClient := k.ctx.Err() != nil && ctx.Err() == nil
+		if arrivedInOutage && ignoresClient && err == nil {
+			k.fail("its write waits for a leader, and takes effect although its client has left")
+		}
+	}
 }
 
 // checkAwaitedKey verifies that a waiter for a lock does not watch for a delete that precedes its

@@ -24,8 +24,8 @@ type etcdSession struct {
 const (
 	// sessionNanosMax is the longest session. It outlasts an outage that ends clientv3's streams.
 	sessionNanosMax = 20_000_000_000
-	// etcdRenewalNanos is how long etcd retries a keep-alive before it ends the stream.
-	etcdRenewalNanos = 7_000_000_000
+	// etcdRequestNanos is how long etcd waits for a write, and retries a keep-alive.
+	etcdRequestNanos = 7_000_000_000
 )
 
 var probeEtcdSessionOutlasts = newProbe("etcd: session outlasts a failure",
@@ -120,9 +120,9 @@ func (c *etcdSession) keepAlive(lease *pb.LeaseGrantResponse) {
 		unanswered = unanswered[1:]
 	}, func(k *etcdCall, err error) string {
 		if k.endsEarly(err) {
-			if waited := c.node.clock.now(c.w.now) - unanswered[0]; waited < etcdRenewalNanos {
+			if waited := c.node.clock.now(c.w.now) - unanswered[0]; waited < etcdRequestNanos {
 				return fmt.Sprintf("the stream ends with %q after a keep-alive has waited %v, and on etcd after %v",
-					status.Convert(err).Message(), time.Duration(waited), time.Duration(etcdRenewalNanos))
+					status.Convert(err).Message(), time.Duration(waited), time.Duration(etcdRequestNanos))
 			}
 		}
 		return k.Check(q, nil, err)

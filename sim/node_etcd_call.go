@@ -60,6 +60,9 @@ type etcdCall struct {
 	machine         *kv.Machine // of the node, when the call arrived
 	denied          bool        // the node has denied the handler access
 	writeFailed     bool        // a proposal was refused, or has an unknown outcome
+	hasSubmitted    bool        // the handler has given the replica a request
+	deleteNanos     int64       // how long a waiter has tried to delete its key
+	deleteBegan     *int64      // when it first tried, on the node's clock
 }
 
 func (k *etcdCall) caller() (client int, operation uint64) { return k.client.traceID, k.number }

@@ -68,6 +68,7 @@ func (r *etcdRequest) handleResponse(p *process, q *replica.Response) {
 
 // submit gives a request to the replica, and suspends the task until the reply arrives or ctx ends.
 func (s *etcdServer) submit(ctx context.Context, r *request) (cluster.Reply, error) {
+	s.call.hasSubmitted = true
 	s.maybeStall()
 	p, k, sent := s.p, s.call, &etcdRequest{etcdCall: s.call}
 	switch {
@@ -136,7 +137,9 @@ func (s *etcdServer) Propose(ctx context.Context, c *kv.Command, _ int) (cluster
 	}
 	k := s.call
 	onlyCompares := c.Txn != nil && len(c.Txn.Then)+len(c.Txn.Else) == 0
+	checkOutcome := k.checkWaiterWrite(ctx, c)
 	reply, err := s.submit(ctx, &request{kind: kindWrite, command: *c})
+	checkOutcome(err)
 	if err != nil {
 		k.writeFailed = true
 		k.Uncertain = k.Uncertain || (reply.Outcome == cluster.Unknown && c.Kind != kv.KeepAlive && !onlyCompares)

@@ -75,9 +75,10 @@
 //
 // Locks and elections:
 //
-//   - A waiting call counts towards server.watchers-max. If it fails, the node deletes its key, if
-//     need be after an outage. The key remains if the node crashes or stops before that: the client
-//     must then call again with the same lease, which keeps its place, or revoke the lease.
+//   - A waiting call counts towards server.watchers-max. If it fails, the node deletes its key, and
+//     tries that for at least 7 s. The key remains if an outage lasts longer, or if the node
+//     crashes, is removed, or stops without a leader. The client must then call again with the same
+//     lease, which keeps its place, or revoke the lease.
 //   - If the write of a call's key has an unknown outcome, the node writes the key again, and
 //     watchers may see both writes. If the client leaves or the outage lasts for 7 s more, the call
 //     fails, and its key can remain, as in etcd.

@@ -94,6 +94,13 @@ func (s *service) enqueue(ctx context.Context, name []byte, lease int64, value [
 			Then:     []kv.Op{put}, Else: []kv.Op{rewrite},
 		}}
 	}
+	// The write can't be cancelled, so a read waits for a leader first. Otherwise the calls that a
+	// client gives up during an outage would all write their keys after it.
+	if s.node.Status().Role.Leader == 0 {
+		if err := s.node.Linearize(ctx); err != nil {
+			return nil, err
+		}
+	}
 	// The outcome is needed even if the client cancels, since the key must then be removed.
 	size := len(w.key) + len(value)
 	reply, err := s.propose(context.WithoutCancel(ctx), command, size)
@@ -186,8 +193,10 @@ func (w *waiter) rewrite(ctx context.Context) error {
 	return err
 }
 
-// dequeue deletes the waiter's key, unless a later call has written it. It outlasts the call and
-// any outage. If this node stops without a quorum, the key stays until its lease expires.
+// dequeue deletes the waiter's key, unless a later call has written it. It outlasts the call.
+//
+// It gives up in a long outage, as etcd does, and the key then stays until its lease expires. A
+// late delete could free a lock that is held: clientv3's Mutex adopts a key without writing it.
 func (w *waiter) dequeue(ctx context.Context) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
@@ -199,7 +208,7 @@ func (w *waiter) dequeue(ctx context.Context) {
 			receive(w.service, grace.Done(), nil)
 		}
 	})
-	_, _ = w.proposeIdempotent(ctx, noTimeout, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
+	_, _ = w.proposeIdempotent(ctx, etcdRequestTimeout, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
 		Compares: []kv.Compare{{Key: w.key, Target: kv.CompareModRevision, Relation: kv.Equal, Number: w.written}},
 		Then:     []kv.Op{{Kind: kv.OpDelete, Key: w.key}},
 	}}, len(w.key))

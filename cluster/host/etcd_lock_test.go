@@ -241,9 +241,9 @@ func TestLockWaitersAndObserversOutlastAnOutage(t *testing.T) {
 	clientv3 := follower.watchThroughEtcd(asClientv3(ctx), t)
 
 	network.isolated.Store(follower.member)
+	require.ErrorIs(t, errorOf(clientv3.Recv()), rpctypes.ErrGRPCStopped, "the outage is long")
 	cancel()
 	require.Equal(t, codes.Canceled, status.Code(<-second))
-	require.ErrorIs(t, errorOf(clientv3.Recv()), rpctypes.ErrGRPCStopped, "the outage is long")
 	network.isolated.Store(nil)
 
 	leader.awaitDequeued(2)
@@ -289,6 +289,32 @@ func TestACampaignWhoseClientHasLeftIsNotWrittenAgain(t *testing.T) {
 	cancel()
 	ended := regexp.MustCompile(`lockstep_requests_total\{.*method="campaign".*\} 1`)
 	eventually(t, "the call ends during the outage", func() bool { return ended.MatchString(c.metrics()) })
+}
+
+// Two such writes would hold the lock: the second keeps the first call from deleting the key.
+func TestCallsThatAreGivenUpWithoutALeaderWriteNoKey(t *testing.T) {
+	g := newGroup(t, 2, func(c *Config) {
+		withoutRequestTimeout(c)
+		c.Raft.ElectionTicks = 20
+	}).withEtcd().start()
+	lease, c := int64(g.grant()), g.follower().locks()
+	c.unlock(testContext(t), lease) // waits until etcd's port serves
+	other := g.members[2-c.id]
+	other.kill()
+	eventually(t, "the leader is lost", func() bool {
+		return c.host.Status().Role.Leader == 0 && c.host.queue.unanswered() == 0
+	})
+	ctx, cancel := context.WithCancel(t.Context())
+	for range 2 {
+		go func() { _ = c.lock(ctx, lease) }()
+	}
+	eventually(t, "both calls wait", func() bool { return c.host.queue.unanswered() == 2 })
+	cancel()
+	ended := regexp.MustCompile(`lockstep_requests_total\{.*method="lock".*\} 2`)
+	eventually(t, "both calls end during the outage", func() bool { return ended.MatchString(c.metrics()) })
+	other.start()
+	require.NoError(t, c.lock(testContext(t), int64(g.grant())))
+	require.False(t, c.isQueued(lease))
 }
 
 func TestAWaiterDoesNotHoldUpTheStopOfALeaderWithoutAQuorum(t *testing.T) {

@@ -116,6 +116,17 @@ func canceledLockCall(ctx context.Context, c *outageClient) error {
 	return lockCall(ctx, c)
 }
 
+// impatientLockCall asks twice for a free lock, and gives up each time during the outage.
+func impatientLockCall(ctx context.Context, c *outageClient) (err error) {
+	c.name, c.sent = fmt.Appendf(nil, "%s-free", c.name), true
+	for range 2 {
+		ctx, cancel := context.WithTimeout(ctx, 400*time.Millisecond)
+		err = c.receive(ctx, &lockpb.LockRequest{Name: c.name, Lease: c.lease}, 1)
+		cancel()
+	}
+	return err
+}
+
 // watchCall waits for the creation of a watch, and for the deletion of the holder's key.
 func watchCall(ctx context.Context, c *outageClient) error {
 	create := &pb.WatchCreateRequest{Key: c.holder.Key}
@@ -171,6 +182,7 @@ func outageCalls() []outageCall {
 			return c.receive(ctx, observed{LeaderRequest: &electionpb.LeaderRequest{Name: c.name}}, 1)
 		}},
 		{inOutage, "Lock", lockCall},
+		{inOutage, "Lock, timed out twice", impatientLockCall},
 		{inOutage, "Campaign", campaignCall},
 		shortCall(func(c c) q { return &pb.LeaseKeepAliveRequest{ID: c.lease} }),
 		shortCall(func(c c) q { return &pb.RangeRequest{Key: c.name} }),
