@@ -104,7 +104,7 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 		return d.run(ctx, address, q)
 	}
 	if a.Reason == policy.ReasonUnreachable {
-		refusal.message = n.withSlowLookup(refusal.message)
+		n.addLookupError(&refusal)
 	}
 	if status.Code(err) == codes.DataLoss {
 		a.Reason = policy.ReasonDamaged
@@ -114,6 +114,7 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	}
 	return &RefusedError{
 		Operation: "backup", Reason: a.Reason, Node: address, Message: refusal.message, Cause: ctx.Err(),
+		unresolved: refusal.unresolved,
 	}
 }
 

@@ -64,6 +64,7 @@ type call struct {
 	failedNode        string
 	message           string // failedNode's message
 	failedNodeReached bool   // failedNode was reachable
+	unresolved        bool   // the name servers gave no address for failedNode
 	cause             error  // the context's error, if the caller gave up
 }
 
@@ -93,6 +94,7 @@ func (c *call) noteFailure() {
 		return
 	}
 	c.failedNode, c.message, c.failedNodeReached = c.node, c.result.message, reached
+	c.unresolved = c.result.unresolved
 }
 
 // invocation makes one attempt on a node and sets the call's answer and result.
@@ -380,7 +382,7 @@ func (c *Client) submitAnswer(ctx context.Context, req *call) {
 		return
 	}
 	if a.Reason == policy.ReasonUnreachable {
-		req.result.message = c.nodeByNumber(d.Node).withSlowLookup(req.result.message)
+		c.nodeByNumber(d.Node).addLookupError(&req.result)
 	}
 	// An attempt that the end of the call has cut short must not hide why the earlier ones failed.
 	if !isOver || a.Reason != policy.ReasonUnreachable || req.message == "" {

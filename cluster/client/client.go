@@ -320,5 +320,5 @@ func (c *call) failure(name string) error {
 		}
 	}
 	return &RefusedError{Operation: name, Reason: d.Reason, Node: node, Message: message,
-		Attempts: int(d.Attempt), Cause: cause, OldestRevision: c.result.oldestRevision}
+		Attempts: int(d.Attempt), Cause: cause, OldestRevision: c.result.oldestRevision, unresolved: c.unresolved}
 }

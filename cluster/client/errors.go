@@ -67,7 +67,8 @@ type RefusedError struct {
 	// OldestRevision is the oldest readable revision, if the call asked for a compacted one.
 	OldestRevision uint64
 
-	listBegun bool // the call was a List that had returned keys
+	listBegun  bool // the call was a List that had returned keys
+	unresolved bool // the name servers gave no address for Node
 }
 
 // continueListAdvice is for a List whose revision was compacted after it had returned keys. Reading
@@ -80,7 +81,7 @@ func (e *RefusedError) Error() string {
 	if strings.HasSuffix(e.Message, certificateRemedy) {
 		return text // the node runs, and its address is right
 	}
-	if strings.HasSuffix(e.Message, lookup.Unanswered) {
+	if e.unresolved {
 		return text + "; " + lookup.Advice
 	}
 	if e.Reason == policy.ReasonOtherCluster && e.Operation != "watch" {

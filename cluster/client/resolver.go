@@ -119,17 +119,16 @@ func (w *dnsResolver) resolve(ctx context.Context) bool {
 	return true
 }
 
-// withSlowLookup adds to the message of a failed connection that the node's name is still being
-// looked up. If nothing was dialed yet, that is the only cause.
-func (n *node) withSlowLookup(message string) string {
-	slow := n.names.Slow(n.address)
-	switch {
-	case slow == nil:
-		return message
-	case n.dialed.Load() == nil || message == "" || message == slow.Error():
-		return slow.Error()
+// addLookupError adds to the result of a failed connection that the lookup of the node's name is
+// slow or fails. If nothing was dialed yet, that is the only cause.
+func (n *node) addLookupError(r *result) {
+	switch err := n.names.Err(n.address); {
+	case err == nil:
+	case n.dialed.Load() == nil || r.message == "" || r.message == err.Error():
+		r.message, r.unresolved = err.Error(), lookup.IsServerFailure(err)
+	default:
+		r.message = err.Error() + "; at the last address: " + r.message
 	}
-	return slow.Error() + "; at the last address: " + message
 }
 
 // update passes the addresses to gRPC if their set has changed. DNS servers rotate the order of

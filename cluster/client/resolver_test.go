@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"net"
+	"strings"
 	"testing"
 	"time"
 
@@ -46,4 +47,23 @@ func TestASlowLookupOnlyDelaysAConnection(t *testing.T) {
 	defer trial.Close()
 	_, err = kvpb.NewClusterClient(trial).Members(t.Context(), &kvpb.MembersRequest{})
 	require.NoError(t, err, "a new channel uses the last address")
+}
+
+func TestOnlyAFailureOfTheNameServersBlamesThem(t *testing.T) {
+	t.Parallel()
+	for _, failure := range []*net.DNSError{
+		{Name: "node.example", Err: "i/o timeout", IsTimeout: true},
+		{Name: "node.example", Err: "no such host", IsNotFound: true},
+	} {
+		c := connect(t, newFakeCluster(t, 1), func(c *Config) {
+			c.Addresses = []string{"node.example"}
+			c.lookup = func(context.Context, string) ([]string, error) { return nil, failure }
+		})
+		get := func(limit time.Duration) error {
+			_, err := c.Get(within(t, limit), []byte("k"))
+			return err
+		}
+		e := refusal(t, get, func(e *RefusedError) bool { return e.Message == failure.Error() })
+		require.Equal(t, failure.IsTimeout, strings.Contains(e.Error(), lookup.Advice), e)
+	}
 }

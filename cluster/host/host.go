@@ -163,7 +163,7 @@ func openHost(c Config, d Dependencies, dir *directory, a *applicant) (*Host, er
 	if err != nil {
 		return nil, err
 	}
-	listeners, err := listen(&c, d.Listeners)
+	listeners, err := listen(&c, d, net.Listen)
 	if err != nil {
 		return nil, err
 	}
@@ -277,45 +277,6 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	}
 	h.server, err = server.New(h.serverOptions(d, registry))
 	return err
-}
-
-// listenSetting is the setting of a listen address, and the place of its listener.
-type listenSetting struct {
-	name, address string
-	at            *net.Listener
-}
-
-func (l *Listeners) settings(c *Config) []listenSetting {
-	return []listenSetting{
-		{"http-address", c.HTTPAddress, &l.HTTP}, {"grpc-address", c.GRPCAddress, &l.GRPC},
-		{"peer-address", c.PeerAddress, &l.Peer}, {"admin-address", c.AdminAddress, &l.Admin},
-		{"etcd-address", c.EtcdAddress, &l.Etcd},
-	}
-}
-
-// listen binds each configured address for which no listener is given.
-func listen(c *Config, given Listeners) (Listeners, error) {
-	l := given
-	for _, s := range l.settings(c) {
-		if *s.at != nil || s.address == "" {
-			continue
-		}
-		bound, err := net.Listen("tcp", s.address)
-		if err != nil {
-			l.close()
-			return Listeners{}, fmt.Errorf("%s: %w", s.name, err)
-		}
-		*s.at = bound
-	}
-	return l, nil
-}
-
-func (l Listeners) close() {
-	for _, s := range []net.Listener{l.HTTP, l.GRPC, l.Peer, l.Admin, l.Etcd} {
-		if s != nil {
-			s.Close()
-		}
-	}
 }
 
 // Addresses returns the addresses on which the node listens, as host:port. admin is empty if there

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/lib/lookup"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
@@ -253,6 +254,9 @@ func (l *link) logEnd(connected bool, err error) {
 		}
 	case connected:
 		kind, level = "peer disconnected", slog.LevelWarn
+	case now.Sub(l.downSince) >= peerSilenceMax && lookup.IsServerFailure(err):
+		kind, level = "peer not reachable: the lookup of its name is slow or fails; check the name servers",
+			slog.LevelWarn
 	case now.Sub(l.downSince) >= peerSilenceMax:
 		kind, level = "peer not reachable: start it, or check its address in the setting peers, here and there",
 			slog.LevelWarn

@@ -24,6 +24,8 @@ import (
 const (
 	// Timeout bounds a lookup. It lets the system's resolver try three name servers twice.
 	Timeout = 30 * time.Second
+	// QuietTime is how long a process waits for a lookup before it reports that.
+	QuietTime = 2 * time.Second
 	// slowAfter is the age at which a lookup is slow. A quicker one is awaited, since the last
 	// addresses may belong to another process by now. A result is also reused for this long.
 	slowAfter = 250 * time.Millisecond
@@ -65,6 +67,7 @@ func HasName(address string) bool {
 type Lookup struct {
 	began    time.Time
 	last     []string    // the newest earlier answer; nil if that was that the name does not exist
+	lastErr  error       // of the previous lookup
 	usedLast atomic.Bool // Addresses has returned last
 	pending  error       // what Wait returns until done ends
 
@@ -98,6 +101,7 @@ func (n *Names) Start(address string) *Lookup {
 	if previous != nil {
 		// An earlier failure, such as a name that does not exist, says more than the wait.
 		l.last, l.pending = previous.ips, cmp.Or(previous.err, l.pending)
+		l.lastErr = previous.err
 		if IsServerFailure(previous.err) {
 			l.last = previous.last
 		}
@@ -123,12 +127,18 @@ func (n *Names) find(address string) *Lookup {
 	return n.latest[address]
 }
 
-// Slow returns an error if a slow lookup of the name in address is running.
-func (n *Names) Slow(address string) error {
-	if l := n.find(address); l != nil && l.done.Err() == nil && time.Since(l.began) >= slowAfter {
+// Err returns an error if the lookup of the name in address is slow, or the last one has failed.
+func (n *Names) Err(address string) error {
+	switch l := n.find(address); {
+	case l == nil:
+		return nil
+	case l.done.Err() != nil:
+		return l.err
+	case time.Since(l.began) >= slowAfter:
 		return l.pending
+	default:
+		return l.lastErr
 	}
-	return nil
 }
 
 // Dial is socket.Dial with a lookup that outlasts ctx. Like net.Dialer, it races the IP addresses,

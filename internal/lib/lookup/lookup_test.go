@@ -42,7 +42,7 @@ func TestASlowLookupOutlastsItsCallers(t *testing.T) {
 		for range 12 {
 			_, err := names.Start("a.test:1").Wait(ctx, 2*time.Second)
 			require.EqualError(t, err, "lookup a.test: "+Unanswered)
-			require.Equal(t, err, names.Slow("a.test:1"))
+			require.Equal(t, err, names.Err("a.test:1"))
 		}
 		for range 2 { // the second call reuses the result
 			ips, err := names.Start("a.test:1").Wait(ctx, 2*time.Second)
@@ -50,7 +50,7 @@ func TestASlowLookupOutlastsItsCallers(t *testing.T) {
 			require.Equal(t, s.ips, ips)
 		}
 		require.Equal(t, 1, s.asked)
-		require.NoError(t, names.Slow("a.test:1"))
+		require.NoError(t, names.Err("a.test:1"))
 	})
 }
 

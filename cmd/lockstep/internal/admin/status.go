@@ -84,6 +84,8 @@ type nodeStatus struct {
 	unresolved bool
 	// named is set if the user gave the address, and foreign if it leads to another cluster.
 	named, foreign bool
+	// answered is when the status has arrived, or the zero time.
+	answered time.Time
 }
 
 // clusterStatus is the result of `lockstep status`.
@@ -111,6 +113,7 @@ func queryCluster(timeout cli.DialTimeout, endpoints []string, security []grpc.D
 	round := &statusQuery{timeout: timeout, dialOptions: security, queried: map[string]bool{}}
 	round.queryNodes(endpoints, nil)
 	round.group.Wait()
+	round.refreshOutdated()
 	excludeForeign(round.statuses)
 	s := clusterStatus{Nodes: dedupeAndSort(round.statuses)}
 	s.computeLeaderAndLag()
@@ -148,6 +151,33 @@ func (r *statusQuery) queryNodes(addresses []string, source *nodeStatus) {
 			}
 		})
 	}
+}
+
+// statusSkewMax is how much older than another a node's status may be.
+const statusSkewMax = time.Second
+
+// refreshOutdated queries the nodes again that answered long before another, as after a slow name
+// lookup. They would seem to lag. A node that fails now keeps its first status.
+func (r *statusQuery) refreshOutdated() {
+	var newest time.Time
+	for _, n := range r.statuses {
+		if n.answered.After(newest) {
+			newest = n.answered
+		}
+	}
+	for _, n := range r.statuses {
+		if n.Error != "" || newest.Sub(n.answered) <= statusSkewMax {
+			continue
+		}
+		r.group.Go(func() {
+			again := *n
+			again.query(r.timeout, r.dialOptions)
+			if again.Error == "" {
+				*n = again
+			}
+		})
+	}
+	r.group.Wait()
 }
 
 func (n *nodeStatus) instances() policy.Instances { return policy.InstancesOf(n.members) }
@@ -228,6 +258,7 @@ func (n *nodeStatus) query(timeout cli.DialTimeout, security []grpc.DialOption) 
 		return nil
 	}
 	n.fillFrom(s)
+	n.answered = time.Now()
 	all, err := nodes.Members(ctx, &kvpb.MembersRequest{})
 	if err != nil {
 		return nil // no members are known, but n has its status

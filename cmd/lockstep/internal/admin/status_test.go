@@ -153,3 +153,18 @@ func TestVerdicts(t *testing.T) {
 	_, err = queryEndpoints(t)
 	require.Equal(t, exit.Usage, exit.CodeOf(err))
 }
+
+func TestAnOutdatedStatusIsQueriedAgain(t *testing.T) {
+	address := startFakes(t, &fakeNode{status: &kvpb.StatusResponse{Node: 1, AppliedIndex: 200}})[0]
+	now := time.Now()
+	early := &nodeStatus{Endpoint: address, Applied: 1, answered: now.Add(-5 * time.Second)}
+	gone := &nodeStatus{Endpoint: closed.Address(t), Applied: 2, answered: early.answered}
+	recent := &nodeStatus{Endpoint: address, Applied: 3, answered: now}
+	round := &statusQuery{
+		timeout: withinMinute(t), dialOptions: client.SecurityOptions(nil, ""),
+		statuses: []*nodeStatus{early, gone, recent},
+	}
+	round.refreshOutdated()
+	require.Equal(t, []uint64{200, 2, 3}, []uint64{early.Applied, gone.Applied, recent.Applied})
+	require.Empty(t, gone.Error)
+}

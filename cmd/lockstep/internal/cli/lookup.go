@@ -10,20 +10,16 @@ import (
 	"github.com/spf13/cobra"
 )
 
-const (
-	// lookupQuietTime is how long a lookup must last before it is reported.
-	lookupQuietTime = 2 * time.Second
-	// lookupWaitMax is how long a lookup may delay a default timeout. It covers two silent name
-	// servers, and is shorter than the failure of all.
-	lookupWaitMax = 11 * time.Second
-)
+// lookupWaitMax is how long a lookup may delay a default timeout. It covers two silent name
+// servers, and is shorter than the failure of all.
+const lookupWaitMax = 11 * time.Second
 
 // awaitLookup waits until one of the addresses can be dialled, or else returns the error of a
 // lookup. It reports a long wait on stderr.
 func awaitLookup(ctx context.Context, c *cobra.Command, addresses ...string) (err error) {
 	message := "waiting for the name servers to look up " + strings.Join(addresses, ", ")
 	event := outageEvent{Event: "waiting", Reason: policy.ReasonUnreachable.Label(), Message: message}
-	defer time.AfterFunc(lookupQuietTime, func() { NewOutageLog(c).print(event, message) }).Stop()
+	defer time.AfterFunc(lookup.QuietTime, func() { NewOutageLog(c).print(event, message) }).Stop()
 	results := make(chan error, len(addresses))
 	for _, address := range addresses {
 		go func() {
