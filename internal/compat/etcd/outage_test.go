@@ -89,9 +89,8 @@ func (c *outageClient) ownKey() string { return fmt.Sprintf("%s/%x", c.name, c.l
 // acquire calls Lock or Campaign.
 func (c *outageClient) acquire(ctx context.Context, q proto.Message) error {
 	c.sent = true
-	queued := c.client.Watch(ctx, c.ownKey(), clientv3.WithRev(c.holder.Rev))
-	go func() {
-		<-queued
+	go func() { // opening the watch can last until the outage is over
+		<-c.client.Watch(ctx, c.ownKey(), clientv3.WithRev(c.holder.Rev))
 		time.Sleep(200 * time.Millisecond) // in which the node finds the key before it
 		c.isOpen()
 	}()
