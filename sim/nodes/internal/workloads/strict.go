@@ -39,14 +39,21 @@ func (c *Clients) runStrictPhase() {
 // endStrictPhaseAtSnapshot ends the phase early if a follower needs a snapshot, during which it
 // can't serve. In most seeds the leader keeps so few entries that a slow sync can cause that.
 func (c *Clients) endStrictPhaseAtSnapshot(leader int) {
-	needsSnapshot := func(p cluster.PeerStatus) bool { return p.State == "snapshot" }
 	for ; c.strict.Load(); time.Sleep(50 * time.Millisecond) {
-		if slices.ContainsFunc(c.Status(leader).Peers, needsSnapshot) {
+		if followerNeedsSnapshot(c.Status(leader)) {
 			c.cutShort.Store(true)
 			c.strict.Store(false)
 			c.countNotJudged("strict phases that a snapshot cut short")
 		}
 	}
+}
+
+// followerNeedsSnapshot reports whether a leader sends a snapshot, or has dropped the next entry of
+// a follower. That follower already can't serve while the leader writes the snapshot.
+func followerNeedsSnapshot(leader cluster.Status) bool {
+	return slices.ContainsFunc(leader.Peers, func(p cluster.PeerStatus) bool {
+		return p.State == "snapshot" || p.Next < leader.FirstIndex
+	})
 }
 
 // patience returns how long a client waits for something that a healthy cluster does at once.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/host"
 )
 
@@ -38,4 +39,13 @@ func TestAnErrorNeedsACause(t *testing.T) {
 		c.checkError("a call", test.err)
 		require.Equal(t, test.fails, c.hasFailed(), test.name)
 	}
+}
+
+func TestAFollowerNeedsASnapshotBeforeItIsSent(t *testing.T) {
+	needs := func(first uint64, p cluster.PeerStatus) bool {
+		return followerNeedsSnapshot(cluster.Status{FirstIndex: first, Peers: []cluster.PeerStatus{p}})
+	}
+	require.False(t, needs(781, cluster.PeerStatus{State: "replicate", Match: 779, Next: 781}))
+	require.True(t, needs(784, cluster.PeerStatus{State: "probe", Match: 780, Next: 781}))
+	require.True(t, needs(796, cluster.PeerStatus{State: "snapshot", Match: 780, Next: 796}))
 }
