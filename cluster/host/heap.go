@@ -5,6 +5,7 @@ import (
 	runtimemetrics "runtime/metrics"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/scancredit"
 )
 
 // heapSampler measures the memory that Go's garbage collector can't free, for cluster.EventHeap.
@@ -35,6 +36,7 @@ func (h *heapSampler) sample() (_ cluster.Event, ok bool) {
 	for _, used := range samples[2:] {
 		retained += used.Value.Uint64()
 	}
+	retained -= min(samples[2].Value.Uint64(), scancredit.LiveBytes())
 	e := cluster.HeapEvent(retained, h.unused)
 	h.cycles, h.unused = cycles, math.MaxUint64
 	return e, true

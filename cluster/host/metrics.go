@@ -114,7 +114,7 @@ func (m *metrics) register(r prometheus.Registerer, version string) error {
 		m.stepDuration, m.writeDuration, m.readDuration, m.rejections, m.proposals, m.reads, m.forwarded,
 		m.leaderChanges, m.appendEntries, m.appendBytes, m.appendDuration, m.syncDuration, m.snapshotDuration,
 		m.snapshotBytes, m.snapshots, m.transfers, m.peerConnections, m.peersRefused, m.slowHandOvers,
-		pollingCollector{m.host, pollMetrics}, buildMetric(version), collectors.NewGoCollector(),
+		pollingCollector{m.host, pollMetrics}, buildMetric(version), newGoCollector(),
 		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
 	} {
 		if err := r.Register(c); err != nil {

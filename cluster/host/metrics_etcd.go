@@ -45,7 +45,7 @@ func newEtcdMetrics() etcdMetrics {
 // register fills the registry. It needs the host's status, state machine and transport.
 func (m *etcdMetrics) register(h *Host) {
 	m.registry.MustRegister(m.failedProposals, m.syncDuration, m.roundTrips, pollingCollector{h, pollEtcdMetrics},
-		collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+		newGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 }
 
 // etcdMemberID returns the number of the node with the given id, as etcd writes it in labels.
