@@ -4,9 +4,9 @@ import "slices"
 
 // A leader that its clients saturate has the same long delays as one that lacks CPU time, but its
 // successor would be as slow. Only an experiment distinguishes them. So before a loaded leader
-// reports that it is slow, it sheds its load for the end of an interval: the driver admits no calls
-// but keep-alives. If it is slow even so, and through another interval, it reports that and may
-// hand over.
+// reports that it is slow, it sheds its load for the end of an interval: the driver admits only
+// keep-alives and a few other calls. If it is slow even so, and through another interval, it
+// reports that and may hand over.
 //
 // Otherwise the load explains its delays, and it reports those that it has measured without load.
 // That excuse ends with the load, when the delays grow clearly longer, or after some minutes.

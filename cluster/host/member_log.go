@@ -36,7 +36,7 @@ func (l *memberLog) update(log *slog.Logger, handOvers *prometheus.CounterVec, s
 		}
 	}
 	if s.ShedsLoad && !l.shedsLoad {
-		log.Warn("this leader is late; it holds back calls for a moment, to see whether their load is the cause")
+		log.Warn("this leader is late; it admits fewer calls for a moment, to see whether their load is the cause")
 	}
 	l.shedsLoad = s.ShedsLoad
 	if h := s.LastHandOver; s.HandOvers > l.handOvers && h.DiskFull {

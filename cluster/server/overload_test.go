@@ -50,7 +50,10 @@ func TestCallsThatWaitForASecondAreRefusedOnEveryAPI(t *testing.T) {
 	own, etcd := startWithEtcd(t, nil)
 	own.node.grant5()
 	revision, key := own.node.machine.Revision(), []byte("k")
-	own.Gate.SetClosed(true)
+	own.Gate.SetShedding(true)
+	for range admission.SheddingCallsMax {
+		require.True(t, own.Gate.Enter(t.Context()))
+	}
 	var callers sync.WaitGroup
 	callers.Go(func() {
 		r, text := post(t, "PUT", "http://"+own.http+"/v1/k", strings.NewReader("v"))
@@ -86,6 +89,19 @@ func TestCallsThatWaitForASecondAreRefusedOnEveryAPI(t *testing.T) {
 	require.NoError(t, err)
 	callers.Wait()
 	require.Equal(t, revision, own.node.machine.Revision())
+}
+
+func TestANodeThatShedsLoadStillResponds(t *testing.T) {
+	t.Parallel()
+	own, etcd := startWithEtcd(t, nil)
+	own.Gate.SetShedding(true)
+	key := []byte("k")
+	for range admission.SheddingCallsMax + 1 { // each call must return its turn
+		_, err := etcdpb.NewKVClient(etcd.dial()).Put(background(t), &etcdpb.PutRequest{Key: key})
+		require.NoError(t, err)
+		r := pipelined(t, own, &kvpb.Operation{Kind: kvpb.OperationKind_OPERATION_KIND_PUT, Key: key})
+		require.Zero(t, r.Reason)
+	}
 }
 
 func TestWatchesFollowTheMemoryLimitAndLeaveRoomForLeases(t *testing.T) {

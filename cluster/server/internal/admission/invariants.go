@@ -50,7 +50,7 @@ func (b *Budget) assertInvariants() {
 // assertInvariants checks a gate. The caller holds g.mu.
 func (g *Gate) assertInvariants() {
 	invariant.Assert(g.inside >= 0, "only calls that have entered leave the gate (%d inside)", g.inside)
-	mayWait := g.closed || g.inside >= g.limit
+	mayWait := g.inside >= g.bound()
 	invariant.Assert(mayWait || g.waiting.Len() == 0,
-		"no call waits at an open gate with room (%d of %d inside)", g.inside, g.limit)
+		"no call waits at a gate with room (%d of %d inside)", g.inside, g.bound())
 }

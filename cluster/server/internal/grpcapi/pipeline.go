@@ -216,7 +216,7 @@ func (p *pipeline) admitPart(ops []operationRequest, excess bool) error {
 		bytes += len(ops[i].key) + len(ops[i].value)
 	}
 	receivedAt := p.s.Backend.Now()
-	busy := p.awaitOpenGate(ops)
+	busy := p.awaitTurns(ops)
 	refusal, err := p.reserve(len(ops), bytes)
 	if err != nil {
 		return err
@@ -240,18 +240,22 @@ func (p *pipeline) admitPart(ops []operationRequest, excess bool) error {
 	return nil
 }
 
-// awaitOpenGate holds ops back while the node sheds load, unless one of them is a keep-alive. At
-// other times a pipeline needs no turn: it has two goroutines however many operations it carries.
-func (p *pipeline) awaitOpenGate(ops []operationRequest) *service.Failure {
+// awaitTurns slows ops down while the node sheds load, unless one of them is a keep-alive. Each
+// operation then occupies the gate as a call of a millisecond would. At other times a pipeline
+// needs no turn: it has two goroutines however many operations it carries.
+func (p *pipeline) awaitTurns(ops []operationRequest) *service.Failure {
+	const turnOperationsMax = 16
 	isKeepAlive := func(q operationRequest) bool { return q.kind == kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE }
-	if !p.s.Gate.IsClosed() || slices.ContainsFunc(ops, isKeepAlive) {
+	if !p.s.Gate.IsShedding() || slices.ContainsFunc(ops, isKeepAlive) {
 		return nil
 	}
-	f := p.s.Enter(p.ctx)
-	if f == nil {
-		p.s.Gate.Leave()
+	for left := len(ops); left > 0 && p.s.Gate.IsShedding(); left -= turnOperationsMax {
+		if f := p.s.Enter(p.ctx); f != nil {
+			return f
+		}
+		time.AfterFunc(time.Duration(min(left, turnOperationsMax))*time.Millisecond, p.s.Gate.Leave)
 	}
-	return f
+	return nil
 }
 
 // arrival is what the operations of one message have in common.
