@@ -101,7 +101,7 @@ func (h *Host) writeBackup(
 	if err != nil {
 		return nil, err
 	}
-	if _, err := h.writeChunks(w.Write, s, aborted); err != nil {
+	if _, err := h.writeChunks(w.Write, pace.Begin(h.Machine().Revision), s, aborted); err != nil {
 		w.Abort()
 		return nil, err
 	}

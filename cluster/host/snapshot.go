@@ -78,7 +78,8 @@ func (h *Host) writeSnapshot(
 	if err != nil {
 		return 0, err
 	}
-	if bytes, err = h.writeChunks(w.Write, s, aborted); err != nil {
+	pacer := pace.Begin(h.Machine().Revision)
+	if bytes, err = h.writeChunks(h.syncInPieces(w, pacer.Waited), pacer, s, aborted); err != nil {
 		w.Abort()
 		return bytes, err
 	}
@@ -88,10 +89,9 @@ func (h *Host) writeSnapshot(
 // writeChunks encodes s, a point-in-time view of the state machine, passes each chunk to write, and
 // returns their total size. It stops with an error if aborted becomes true or the host stops.
 func (h *Host) writeChunks(
-	write func([]byte) error, s *kv.Snapshot, aborted *atomic.Bool,
+	write func([]byte) error, pacer *pace.Pacer, s *kv.Snapshot, aborted *atomic.Bool,
 ) (bytes int64, err error) {
 	var buffer []byte
-	pacer := pace.Begin(h.Machine().Revision)
 	for done := false; !done && err == nil; {
 		if err := h.ctx.Err(); err != nil {
 			return bytes, err
@@ -214,10 +214,11 @@ func (h *Host) receiveSnapshot(in *transport.SnapshotReceiver) (*cluster.Staged,
 	defer h.catchUp.hide(p)
 	h.catchUp.show(p, 0, in.Bytes)
 	var bytes int64
+	write := h.syncInPieces(w, func(time.Duration) {})
 	meta, err := cluster.CheckSnapshot(machineOptions(&h.config), func() ([]byte, error) {
 		chunk, err := in.Next()
 		if err == nil {
-			err = errors.Join(h.ctx.Err(), w.Write(chunk))
+			err = errors.Join(h.ctx.Err(), write(chunk))
 			bytes += int64(len(chunk))
 			h.catchUp.show(p, bytes, in.Bytes)
 		}

@@ -52,3 +52,6 @@ func (p *Pacer) Yield() {
 	time.Sleep(min(due, pauseMax))
 	p.paused += time.Since(now)
 }
+
+// Waited counts a part of the work that used no CPU, such as a sync, as a pause.
+func (p *Pacer) Waited(d time.Duration) { p.paused += d }

@@ -31,3 +31,15 @@ func TestPausesAreBounded(t *testing.T) {
 		})
 	}
 }
+
+func TestAWaitForTheDiskReplacesAPause(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		writes, began := uint64(0), time.Now()
+		p := Begin(func() uint64 { return writes })
+		writes = 1 << 20
+		time.Sleep(3 * time.Millisecond)
+		p.Waited(2 * time.Millisecond)
+		p.Yield()
+		require.Equal(t, (1+workFactor)*time.Millisecond, time.Since(began))
+	})
+}
