@@ -88,6 +88,13 @@ type Result struct {
 	Servers, Generator *usage.Usage
 	// Syncs is the number of log fsyncs on all servers, or negative if unknown.
 	Syncs float64
+	// DiskPauses, Warnings and Snapshots are known only for a store that `lockstep bench` has
+	// started. Pauses that ended during the warm-up are not included.
+	DiskPauses []DiskPause
+	Warnings   []NodeWarning
+	Snapshots  []Snapshot
+	// DiskProbeErr is why DiskPauses may be incomplete, or nil.
+	DiskProbeErr error
 }
 
 // LeaderChange records that a different node was observed as leader. At counts from the start of

@@ -16,12 +16,21 @@ import (
 const (
 	// leaderPollInterval is the time between queries for the leader.
 	leaderPollInterval = 250 * time.Millisecond
+	// logPollInterval is the time between reads of the nodes' logs.
+	logPollInterval = 100 * time.Millisecond
 	// statsTimeout bounds the query for the fsync count, to which a busy store responds slowly.
 	statsTimeout = 10 * time.Second
 )
 
-// monitor observes a store during a run. It tracks the leader, measures resource usage, and runs
-// the failover, if there is one.
+// localStore is a Store whose files may be on this machine.
+type localStore interface {
+	// Files returns a directory on the disk of the nodes' data, and each node's log. It returns no
+	// logs if the store runs elsewhere.
+	Files() (dir string, logs []string)
+}
+
+// monitor observes a store during a run. It tracks the leader, measures resource usage, watches the
+// disk and the nodes' logs, and runs the failover, if there is one.
 type monitor struct {
 	store        Store
 	recorder     *linearizability.Recorder // may be nil
@@ -59,6 +68,12 @@ func startMonitor(s Store, r *linearizability.Recorder, warmup time.Duration, fa
 		}
 	})
 	m.running.Go(func() { m.trackLeader(ctx) })
+	if local, ok := s.(localStore); ok {
+		if dir, logs := local.Files(); len(logs) > 0 {
+			m.running.Go(func() { m.trackDisk(ctx, dir, warmup) })
+			m.running.Go(func() { m.trackLogs(ctx, logs) })
+		}
+	}
 	if failover != nil {
 		m.running.Go(func() { failover.run(ctx, m.began, warmup) })
 	}
@@ -101,6 +116,25 @@ func (m *monitor) trackLeader(ctx context.Context) {
 			m.result.Leaders = append(m.result.Leaders, LeaderChange{time.Since(m.began), now})
 		}
 		last = now
+	}
+}
+
+func (m *monitor) trackDisk(ctx context.Context, dir string, warmup time.Duration) {
+	pauses, err := probeDisk(ctx, dir, m.began)
+	m.result.DiskPauses = slices.DeleteFunc(pauses, func(p DiskPause) bool { return p.At+p.For < warmup })
+	m.result.DiskProbeErr = err
+}
+
+func (m *monitor) trackLogs(ctx context.Context, files []string) {
+	var tails []*logTail
+	for _, file := range files {
+		tails = append(tails, newLogTail(file))
+	}
+	for running := true; running; {
+		running = wait.For(ctx, logPollInterval)
+		for i, tail := range tails {
+			tail.read(func(line []byte) { m.result.addLogLine(time.Since(m.began), i+1, line) })
+		}
 	}
 }
 

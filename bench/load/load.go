@@ -26,6 +26,8 @@ const (
 	InFlightMax = 100_000
 	// LengthMax limits the length of a run, because statistics are kept for each second.
 	LengthMax = time.Hour
+	// lagInterval is the time between samples of the generator's lag in the closed model.
+	lagInterval = 10 * time.Millisecond
 	// progressInterval is the time between calls of Options.Progress.
 	progressInterval = 500 * time.Millisecond
 )
@@ -110,14 +112,19 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	r.collector = newCollector(o.Warmup, o.Length())
 	reporting, stop := context.WithCancel(context.Background())
 	r.reporter.Go(func() { r.reportProgress(reporting) })
+	var closedLag Latencies
 	if o.Schedule != nil {
 		r.runOpenModel(ctx)
 	} else {
+		r.reporter.Go(func() { closedLag = r.sampleLag(reporting) })
 		r.runClosedModel(ctx)
 	}
 	stop()
 	r.reporter.Wait()
 	result := r.collector.result()
 	result.chained = o.Schedule != nil && o.Workload.Mix().Steps() > 1
+	if o.Schedule == nil {
+		result.Lag, result.closed = closedLag, true
+	}
 	return result, ctx.Err()
 }

@@ -24,7 +24,8 @@ type Result struct {
 	// counts the reads that did not find a preloaded key; those of the load also count as refused.
 	Unsent, Missing int
 	// Lag is the load generator's delay between the intended and the actual send time. It is
-	// included in the latencies, although the store did not cause it.
+	// included in the latencies, although the store did not cause it. The closed model intends no
+	// send time, so there it is the generator's wait for a CPU, sampled every 10 ms.
 	Lag Latencies
 	// Seconds has an entry for each second of the run, including the warm-up. An operation counts
 	// in the second in which it completed.
@@ -34,6 +35,7 @@ type Result struct {
 	// are kept.
 	Errors map[string]int
 
+	closed  bool // the model is closed
 	chained bool // the model is open, and iterations have several steps
 }
 
@@ -160,9 +162,13 @@ func (r *Result) Waited(share float64) time.Duration {
 }
 
 // Overloaded reports whether the latencies mostly measure the load generator instead of the store.
-// That is so if the p99 of its lag exceeds both lagMax and half of the p99 latency.
+// That is so if the p99 of its lag exceeds both lagMax and half of the p99 latency. In the
+// closed model it must also exceed lagInterval, since a short run has few samples.
 func (r *Result) Overloaded() bool {
 	late := r.Lag.Quantile(.99)
+	if r.closed && late <= lagInterval {
+		return false
+	}
 	return late > lagMax && late > r.Tail(.99).Quantile(.99)/2
 }
 

@@ -2,6 +2,7 @@ package load
 
 import (
 	"context"
+	"runtime"
 	"sync"
 	"time"
 
@@ -52,6 +53,18 @@ func (r *runner) runClosedModel(ctx context.Context) {
 		})
 	}
 	workers.Wait()
+}
+
+// sampleLag measures how long a goroutine waits for a CPU, as a worker of the closed model does
+// when its response has arrived. A long wait counts for each sample that was due during it.
+func (r *runner) sampleLag(ctx context.Context) (lag Latencies) {
+	for due := r.o.Warmup; due < r.o.Length() && wait.For(ctx, due-r.now()); {
+		runtime.Gosched() // a goroutine that a timer wakes skips the run queue
+		for now := r.now(); due <= now; due += lagInterval {
+			lag.Add(now - due)
+		}
+	}
+	return lag
 }
 
 // worker executes one operation at a time.

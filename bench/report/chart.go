@@ -24,7 +24,7 @@ const (
 	chartBottom = 24
 	// colours is the number of distinct colours for subjects.
 	colours = 8
-	// ninesMax is the extent of the percentile axis: five nines, or 99.999%.
+	// ninesMax is the extent of the percentile axis. Its last step leads to the maximum.
 	ninesMax = 5
 	// curvePoints is the number of percentiles at which a latency curve is sampled.
 	curvePoints = 200
@@ -128,19 +128,17 @@ func latencyChart(all []bench.Summary) template.HTML {
 		return p.emptyChart("latency by percentile", "no operation succeeded")
 	}
 	p.drawLogAxis(axis)
-	for nines, label := range []string{"0%", "90%", "99%", "99.9%", "99.99%", "99.999%"} {
+	for nines, label := range []string{"0%", "90%", "99%", "99.9%", "99.99%", "max"} {
 		p.verticalGridLine(float64(nines)/ninesMax, label)
 	}
 	p.verticalGridLine(math.Log10(2)/ninesMax, "50%")
 	for i, l := range merged {
 		var at []chart.Point
-		// The curve stops at the percentile above which only one operation remains, because higher
-		// percentiles would need more samples.
-		end := min(ninesMax, math.Log10(float64(max(l.Count(), 1))))
 		for n := range curvePoints + 1 {
-			nines := end * float64(n) / curvePoints
+			nines := (ninesMax - 1) * float64(n) / curvePoints
 			at = append(at, chart.Point{X: nines / ninesMax, Y: axis.position(l.Quantile(1 - math.Pow(10, -nines)))})
 		}
+		at = append(at, chart.Point{X: 1, Y: axis.position(l.Max())})
 		if l.Count() > 0 {
 			p.drawCurve(i, all[i].Name, at)
 		}
@@ -166,27 +164,27 @@ func rateChart(all []bench.Summary) template.HTML {
 	return p.svg("operations per second over time")
 }
 
-// tailChart draws the p99 latency of each full second.
-func tailChart(all []bench.Summary) template.HTML {
+// tailChart draws a statistic of the latencies in each full second.
+func tailChart(all []bench.Summary, label string, statistic func(load.Latencies) time.Duration) template.HTML {
 	var p plot
 	var times []time.Duration
 	for _, second := range allMeasuredSeconds(all...) {
 		if second.Done > 0 {
-			times = append(times, second.Latencies.Quantile(.99))
+			times = append(times, statistic(second.Latencies))
 		}
 	}
 	axis, ok := newLogAxis(times)
 	if !ok {
-		return p.emptyChart("p99 of each second", tooShort)
+		return p.emptyChart(label, tooShort)
 	}
 	p.drawLogAxis(axis)
 	p.drawTimeSeries(all, func(second *load.Second) float64 {
 		if second.Done == 0 {
 			return math.NaN()
 		}
-		return axis.position(second.Latencies.Quantile(.99))
+		return axis.position(statistic(second.Latencies))
 	})
-	return p.svg("p99 of each second")
+	return p.svg(label)
 }
 
 // allMeasuredSeconds returns the measured seconds of all runs of the given subjects.
@@ -200,7 +198,7 @@ func allMeasuredSeconds(all ...bench.Summary) (seconds []load.Second) {
 }
 
 // drawTimeSeries draws a value for each second, with the runs of a subject concatenated, and marks
-// leader changes and faults.
+// their annotations.
 func (p *plot) drawTimeSeries(all []bench.Summary, value func(*load.Second) float64) {
 	length := 1
 	for _, s := range all {

@@ -29,18 +29,37 @@ var (
 
 // view is the data of the HTML template.
 type view struct {
-	Title, Lead, Began, Command string
-	Standing                    page.Standing
-	Facts, Drivers              []fact
-	Warnings                    []string
-	Latency, Rate, Tail         template.HTML
-	Subjects                    []legend
-	Rows                        []row
-	Bars                        []bar // only for a comparison
-	Rounds                      int
-	Lines                       []line // only for a report of a single run
-	Primary                     string // name of the figure that decides a comparison
+	Title, Lead, Began, Command  string
+	Standing                     page.Standing
+	Facts, Drivers               []fact
+	Histories                    []History
+	Warnings                     []string
+	Latency, Rate, Tail, Slowest figure
+	Subjects                     []legend
+	Leading, Folded              table
+	Bars                         []bar // only for a comparison
+	Rounds                       int
+	Lines                        []line // only for a report of a single run
+	Primary                      string // name of the figure that decides a comparison
 }
+
+// figure is a chart with its legend.
+type figure struct {
+	Label    string
+	Chart    template.HTML
+	Subjects []legend
+	Marks    []fact // the CSS class and meaning of each kind of vertical line
+}
+
+// table has a column for each subject.
+type table struct {
+	Label    string
+	Subjects []legend
+	Rows     []row
+}
+
+// leadingFigures are the rows that a comparison shows at once. The others are folded away.
+var leadingFigures = []string{"p50", "p99", "p99.9", "max", "servers' CPU", "servers' memory"}
 
 type fact struct{ Name, Value string }
 
@@ -66,7 +85,7 @@ type row struct {
 
 // displayCell is a bench.Cell formatted for display.
 type displayCell struct {
-	Median, Spread, Ratio, Paired string
+	Median, Spread, Ratio string
 	// Better and Worse mark a statistically significant difference from the first subject.
 	Better, Worse bool
 }
@@ -75,16 +94,31 @@ type displayCell struct {
 func (r *Report) HTML(w io.Writer) error {
 	v := view{Title: r.title(), Lead: r.Load() + "; " + Arrival(r.Model) + ".", Standing: page.Nothing,
 		Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Command, Facts: r.facts(), Warnings: r.Warnings(),
-		Latency: latencyChart(r.Standings), Rate: rateChart(r.Standings), Tail: tailChart(r.Standings),
-		Rounds: len(r.Standings[0].Runs), Lines: r.lines(), Primary: bench.Primary(&r.Model).Name}
+		Rounds: len(r.Standings[0].Runs), Lines: r.lines(), Primary: bench.Primary(&r.Model).Name,
+		Histories: r.Histories}
 	for i, s := range r.Standings {
 		v.Subjects = append(v.Subjects, legend{s.Name, i % colours})
 		if text := r.Drivers[s.Name]; text != "" {
 			v.Drivers = append(v.Drivers, fact{s.Name, text})
 		}
 	}
-	for _, figure := range r.rows() {
-		v.Rows = append(v.Rows, rowOf(figure))
+	all, marks := r.Standings, marksOf(r.Standings)
+	overTime := func(label string, statistic func(load.Latencies) time.Duration) figure {
+		return figure{label, tailChart(all, label, statistic), v.Subjects, marks}
+	}
+	v.Latency = figure{"Latency by percentile", latencyChart(all), v.Subjects, nil}
+	v.Rate = figure{"Operations per second", rateChart(all), v.Subjects, marks}
+	v.Slowest = overTime("Slowest operation of each second", load.Latencies.Max)
+	v.Tail = overTime("p99 of each second", func(l load.Latencies) time.Duration { return l.Quantile(.99) })
+	v.Leading = table{Label: "Figures", Subjects: v.Subjects}
+	v.Folded = table{Label: "All figures", Subjects: v.Subjects}
+	for _, row := range r.rows() {
+		if r.isSingle() || slices.Contains(leadingFigures, row.Figure.Name) {
+			v.Leading.Rows = append(v.Leading.Rows, rowOf(row))
+		}
+		if !r.isSingle() {
+			v.Folded.Rows = append(v.Folded.Rows, detailedRowOf(row))
+		}
 	}
 	if len(r.Standings) > 1 && len(r.Model.Stages) == 0 { // in the open model all get the same rate
 		v.Bars = barsOf(bench.Table(r.Standings)[0], v.Subjects)
@@ -152,9 +186,6 @@ func (r *Report) facts() []fact {
 	for _, name := range slices.Sorted(maps.Keys(r.Engines)) {
 		all = append(all, fact{"engine of " + name, engine.Named(r.Engines[name]).String()})
 	}
-	for _, h := range r.Histories {
-		all = append(all, fact{"history of " + h.Store, h.String()})
-	}
 	return all
 }
 
@@ -165,13 +196,22 @@ func rowOf(r bench.Row) row {
 			out.Cells = append(out.Cells, displayCell{Median: "unknown"})
 			continue
 		}
-		s := displayCell{Median: Amount(r.Figure, c.Median), Spread: Spread(c)}
+		s := displayCell{Median: Amount(r.Figure, c.Median)}
 		if i > 0 && c.Ratio > 0 {
-			s.Ratio, s.Paired = Ratio(c), Paired(c)
+			s.Ratio = Ratio(c)
 			s.Better = c.Differs() && c.Ratio > 1 == r.Figure.Higher
 			s.Worse = c.Differs() && !s.Better
 		}
 		out.Cells = append(out.Cells, s)
+	}
+	return out
+}
+
+// detailedRowOf adds the spread of each cell.
+func detailedRowOf(r bench.Row) row {
+	out := rowOf(r)
+	for i, c := range r.Cells {
+		out.Cells[i].Spread = Spread(c)
 	}
 	return out
 }
@@ -218,7 +258,7 @@ func (r *Report) Warnings() []string {
 	}
 	for _, s := range r.Standings {
 		late, dropped, failed, absent, elections, outage := 0, 0, 0., 0, 0, time.Duration(0)
-		atLeast := ""
+		atLeast, pauses := "", describeDiskPauses(s.Runs)
 		for _, r := range s.Runs {
 			if r.Overloaded() {
 				late++
@@ -237,17 +277,22 @@ func (r *Report) Warnings() []string {
 			text string
 		}{
 			{late > 0, fmt.Sprintf("the generator was overloaded in %d of %s: "+
-				"their latencies describe the generator more than the store", late, human.Count(len(s.Runs), "run"))},
+				"it lacked CPU time, so their latencies describe the generator more than the store",
+				late, human.Count(len(s.Runs), "run"))},
 			{dropped > 0, fmt.Sprintf("%s operations were dropped, because too many were in progress",
 				human.Thousands(dropped))},
 			{failed > 0, fmt.Sprintf("up to %.2f%% of a run's operations had no result", 100*failed)},
 			{absent > 0, fmt.Sprintf("%s reads found nothing", human.Thousands(absent))},
 			{outage > 0, "the leader was killed, and no write was acknowledged for " + atLeast + human.Span(outage)},
 			{elections > 0, "the leader changed " + human.Count(elections, "time")},
+			{pauses != "", pauses},
 		} {
 			if w.is {
 				list = append(list, s.Name+": "+w.text)
 			}
+		}
+		for _, note := range describeNodeWarnings(s.Runs) {
+			list = append(list, s.Name+": "+note)
 		}
 	}
 	return list

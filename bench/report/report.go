@@ -166,6 +166,9 @@ type jsonRun struct {
 	Faults     []jsonFault        `json:"faults,omitempty"`
 	Outage     time.Duration      `json:"outage_ns,omitempty"` // see bench.Result.Outage
 	AtLeast    bool               `json:"outage_at_least,omitempty"`
+	DiskPauses []jsonDiskPause    `json:"disk_pauses,omitempty"`
+	Warnings   []jsonWarning      `json:"node_warnings,omitempty"`
+	Snapshots  int                `json:"snapshots,omitempty"` // of all nodes
 	Series     []jsonSecond       `json:"series"`
 }
 
@@ -198,13 +201,26 @@ type jsonFault struct {
 	What string  `json:"what"`
 }
 
+type jsonDiskPause struct {
+	At  float64       `json:"at_seconds"`
+	For time.Duration `json:"for_ns"`
+}
+
+type jsonWarning struct {
+	At      float64 `json:"at_seconds"`
+	Node    int     `json:"node"`
+	Message string  `json:"message"`
+	Count   int     `json:"count"`
+}
+
 type jsonSecond struct {
 	Done    int           `json:"done"`
 	Failed  int           `json:"failed"`
 	Dropped int           `json:"dropped"`
 	P50     time.Duration `json:"p50_ns"`
 	P99     time.Duration `json:"p99_ns"`
-	Marks   []string      `json:"marks,omitempty"` // leader changes and faults in this second
+	Max     time.Duration `json:"max_ns"`
+	Marks   []string      `json:"marks,omitempty"` // see annotationsOf
 }
 
 // JSON writes the report as one JSON object on one line.
@@ -240,7 +256,7 @@ func runOf(r *bench.Result) jsonRun {
 	out := jsonRun{Began: r.Began, Seconds: r.Length.Seconds(), Rate: r.Rate(), Dropped: r.Dropped, Absent: r.Absent,
 		LagP99: r.Lag.Quantile(.99), LagMax: r.Lag.Max(), Overloaded: r.Overloaded(), Errors: r.Errors,
 		Operations: []jsonOperations{}, Leaders: []jsonLeaderChange{}, Outage: r.Outage, Series: []jsonSecond{},
-		AtLeast: r.OutageAtLeast}
+		AtLeast: r.OutageAtLeast, Snapshots: len(r.Snapshots)}
 	for _, o := range r.Operations {
 		out.Operations = append(out.Operations,
 			jsonOperations{
@@ -254,9 +270,15 @@ func runOf(r *bench.Result) jsonRun {
 	for _, f := range r.Faults {
 		out.Faults = append(out.Faults, jsonFault{f.At.Seconds(), f.Node, f.What})
 	}
+	for _, p := range r.DiskPauses {
+		out.DiskPauses = append(out.DiskPauses, jsonDiskPause{p.At.Seconds(), p.For})
+	}
+	for _, w := range r.Warnings {
+		out.Warnings = append(out.Warnings, jsonWarning{w.At.Seconds(), w.Node, w.Message, w.Count})
+	}
 	for _, s := range r.Seconds {
 		out.Series = append(out.Series, jsonSecond{
-			s.Done, s.Failed, s.Dropped, s.Latencies.Quantile(.5), s.Latencies.Quantile(.99), nil,
+			s.Done, s.Failed, s.Dropped, s.Latencies.Quantile(.5), s.Latencies.Quantile(.99), s.Latencies.Max(), nil,
 		})
 	}
 	for _, m := range annotationsOf(r) {

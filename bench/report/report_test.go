@@ -91,7 +91,7 @@ func TestAChartOfNothingSaysWhy(t *testing.T) {
 	r.Standings[0].Runs[0].Length = 900 * time.Millisecond
 	var b bytes.Buffer
 	require.NoError(t, r.HTML(&b))
-	require.Equal(t, 2, strings.Count(b.String(), tooShort))
+	require.Equal(t, 3, strings.Count(b.String(), tooShort))
 }
 
 func TestAPointThatStandsAlone(t *testing.T) {
@@ -108,7 +108,7 @@ func TestReports(t *testing.T) {
 	for _, want := range []string{
 		"slow: 500 operations/s", "&lt;b&gt;</span>", `class="better">4.00×`, "a processor",
 		"closed model, 4 workers for 3s", "&lt;b&gt;: node 3 leads", `class="fault s0"`, "slow: node 1 was killed",
-		"the leader changed 5 times", "the machine was busy: its load average was 3.0", "99.999%",
+		"the leader changed 5 times", "the machine was busy: its load average was 3.0", "99.99%",
 		`<rect width="25.0%"`, `<rect width="100.0%"`,
 		"<td>get p99</td>", "<td>put max</td>", "p99 of each second",
 	} {

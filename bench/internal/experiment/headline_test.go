@@ -28,7 +28,7 @@ func TestTerminalAndPageHaveTheSameHeadlineAndDrivers(t *testing.T) {
 		if c.name == "compare" {
 			paired := regexp.MustCompile(`\n  throughput +(\S+ \(.*\))\n`).FindStringSubmatch(out)
 			require.NotNil(t, paired, out)
-			require.Contains(t, page, "<small>"+paired[1]+"</small>")
+			require.NotContains(t, page, paired[1], "a cell has one ratio")
 		}
 		require.Contains(t, page, "<dt>kv-http</dt><dd>any store with PUT")
 	}

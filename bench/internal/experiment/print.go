@@ -47,7 +47,7 @@ func (t *testbed) printRun(r *bench.Result) {
 }
 
 // comparisonColumns are the metrics that `bench compare` prints. The HTML report has all metrics.
-var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' CPU"}
+var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' CPU", "max"}
 
 // printComparison prints the results of `bench compare`: the summary, if the results are valid, and
 // then a line for each store or client protocol.
@@ -68,7 +68,7 @@ func (t *testbed) printComparison(valid bool) {
 		"× is the ratio to the first line's median. CPU time is per operation.\n"+
 		"If a ratio begins with ~, it may be chance (Mann-Whitney test, p >= 0.05).\n"+
 		"Rank by the %s: among so many other figures, some differ by chance.\n", bench.Primary(&t.model).Name)
-	if t.columns() == 0 || len(t.subjects) == 2 { // more would fill a screen, and the page has them
+	if t.columns() == 0 || len(t.subjects) == 2 { // more would fill a screen, and the JSON has them
 		t.printPairedRatios()
 	}
 }

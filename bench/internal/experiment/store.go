@@ -121,8 +121,8 @@ func (t *testbed) recordEngine(ctx context.Context, s *subject) {
 }
 
 // etcdCommand is the shell command that runs an etcd node, with etcd's default timing and disk
-// settings.
-const etcdCommand = `exec %s --name "$NODE" --data-dir "$DIR" --log-level warn \
+// settings. Its quota is raised to 8 GiB, since a sustained run on a fast machine exceeds 2 GiB.
+const etcdCommand = `exec %s --name "$NODE" --data-dir "$DIR" --log-level warn --quota-backend-bytes 8589934592 \
 	--listen-client-urls "http://$LISTEN" --advertise-client-urls "http://$ADDRESS" \
 	--listen-peer-urls "http://$PEER_LISTEN" --initial-advertise-peer-urls "http://$PEER_ADDRESS" \
 	--initial-cluster "$(echo "$PEERS" | sed 's|=|=http://|g')"`
@@ -190,6 +190,14 @@ func (s *store) Processes() (pids []int) {
 		pids = append(pids, s.cluster.PID(node))
 	}
 	return pids
+}
+
+// Files lets package bench watch the disk and the logs of a store that was started here.
+func (s *store) Files() (dir string, logs []string) {
+	for node := 1; node <= s.Nodes() && s.server.Stores(); node++ {
+		logs = append(logs, s.cluster.Log(node))
+	}
+	return s.dir, logs
 }
 
 // Leader returns 0 for an external store, and for one that only a start command describes.

@@ -48,7 +48,7 @@ func run(out io.Writer) (passed bool, err error) {
 		}
 		o.Runs = append(o.Runs, r)
 	}
-	for _, kind := range []string{"bench", "bench-open"} { // the two parts of `make bench`
+	for _, kind := range []string{"bench", "bench-open", "bench-sustained"} { // of `make bench`
 		if r := readProblem(kind); r.Failed {
 			r.Kind = "bench"
 			o.Runs = append(o.Runs, r)

@@ -25,13 +25,13 @@ type picture struct {
 // pictures begins with the benchmark, because the other runs raise the load average it reports.
 var pictures = []picture{
 	{
-		name: "benchmark", progress: "comparing with etcd, about 40 s; nothing else should run", run: runBenchmark,
-		width: 900, height: 1200,
+		name: "benchmark", progress: "comparing with etcd, about 150 s; nothing else should run", run: runBenchmark,
+		width: 900, height: 1600,
 		script: `
-			hide(".bar nav, .bar .file, .facts > :is(:nth-child(3), :nth-child(n+7)), .command, #figures");
+			hide(".bar nav, .bar .file, .command, #figures, #latency .note");
 			(await find(".lead")).style.cssText = "max-width: none; font-size: 14px";
 			document.querySelectorAll("h2").forEach(h => h.style.cssText = "margin: 12px 0 4px; font-size: 16px");
-			return await bottom("#latency") + 14;`,
+			return await bottom("#slowest figure") + 6;`,
 	},
 	{
 		name: "simulator", progress: "simulating a crash and a partition", run: runSimulator, width: 830, height: 600,
@@ -119,8 +119,9 @@ func runChaos(ctx context.Context, r *runner) (string, error) {
 	return r.report(ctx, "reports/chaos/last/index.html", 0, "chaos", "--plan", "chaos.yaml", "--rate", "1000")
 }
 
+// runBenchmark runs the sustained comparison of `make bench`.
 func runBenchmark(ctx context.Context, r *runner) (string, error) {
 	return r.report(ctx, "reports/bench/last/index.html", 0,
-		"bench", "compare", "etcd", "lockstep-etcd", "--workload", "a",
-		"--keys", "20000", "--for", "2s", "--warmup", "500ms")
+		"bench", "compare", "etcd", "lockstep-etcd",
+		"--keys", "20000", "--value-bytes", "1024", "--for", "10s", "--warmup", "1s")
 }
