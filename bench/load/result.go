@@ -172,5 +172,11 @@ func (r *Result) Overloaded() bool {
 	return late > lagMax && late > r.Tail(.99).Quantile(.99)/2
 }
 
+// Paused reports whether a single wait of the load generator may explain the slowest operation. It
+// must exceed both 50 ms and half of that latency.
+func (r *Result) Paused() bool {
+	return r.Lag.Max() > max(50*time.Millisecond, r.Tail(1).Max()/2)
+}
+
 // lagMax is how late the load generator may send an operation on a machine that is not overloaded.
 const lagMax = 2 * time.Millisecond

@@ -222,7 +222,9 @@ func (p *plot) drawRuns(subject int, s bench.Summary, length float64, value func
 		}
 		at = append(at, chart.Point{Y: math.NaN()})
 		for _, m := range annotationsOf(r) {
-			if after := (m.at - r.Warmup).Seconds(); after >= 0 {
+			if m.at >= r.Warmup {
+				// The chart begins at the first full second, and ends with the last.
+				after := min(max(0, m.at.Seconds()-math.Ceil(r.Warmup.Seconds())), float64(len(full)))
 				p.drawAnnotation(subject, (begins+after)/length, m.class, s.Name+": "+m.text)
 			}
 		}

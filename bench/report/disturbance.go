@@ -10,8 +10,19 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// warningsShownMax bounds the distinct warnings of a store that get a note. The JSON has all.
-const warningsShownMax = 3
+// describeGeneratorPause returns a note on the longest wait of the load generator that may explain
+// a run's slowest operation, or "". An overloaded generator has its own note.
+func describeGeneratorPause(runs []*bench.Result) (note string) {
+	var longest time.Duration
+	for i, r := range runs {
+		if r.Paused() && !r.Overloaded() && r.Lag.Max() > longest {
+			longest = r.Lag.Max()
+			note = fmt.Sprintf("the generator got no CPU time for %s in run %d, which may explain that run's maximum",
+				human.Span(longest), i+1)
+		}
+	}
+	return note
+}
 
 // describeDiskPauses returns a note on the pauses of the disk during runs, or "" if it had none.
 func describeDiskPauses(runs []*bench.Result) string {
@@ -36,8 +47,8 @@ func describeDiskPauses(runs []*bench.Result) string {
 		human.Count(pauses, "time"), disturbed, human.Count(len(runs), "run"), human.Span(longest), when)
 }
 
-// describeNodeWarnings returns a note for each of the most frequent warnings during runs.
-func describeNodeWarnings(runs []*bench.Result) (notes []string) {
+// describeNodeWarnings returns a note on the most frequent warning during runs, or "".
+func describeNodeWarnings(runs []*bench.Result) string {
 	var messages []string
 	counts, first := map[string]int{}, map[string]string{}
 	for i, r := range runs {
@@ -49,18 +60,18 @@ func describeNodeWarnings(runs []*bench.Result) (notes []string) {
 			counts[w.Message] += w.Count
 		}
 	}
-	slices.SortStableFunc(messages, func(a, b string) int { return cmp.Compare(counts[b], counts[a]) })
-	for i, m := range messages {
-		if i == warningsShownMax {
-			return append(notes, "results.json has "+human.Count(len(messages)-i, "more warning"))
-		}
-		note := fmt.Sprintf("%s: %q", first[m], m)
-		if counts[m] > 1 {
-			note += fmt.Sprintf(" (%s on all nodes)", human.Count(counts[m], "time"))
-		}
-		notes = append(notes, note)
+	if len(messages) == 0 {
+		return ""
 	}
-	return notes
+	m := slices.MaxFunc(messages, func(a, b string) int { return cmp.Compare(counts[a], counts[b]) })
+	note := fmt.Sprintf("%s: %q", first[m], m)
+	if counts[m] > 1 {
+		note += fmt.Sprintf(" (%s in total)", human.Count(counts[m], "time"))
+	}
+	if len(messages) > 1 {
+		note += "; results.json has " + human.Count(len(messages)-1, "other warning")
+	}
+	return note
 }
 
 // describeTime describes the time at, from the start of runs[i], as the time after its warm-up.

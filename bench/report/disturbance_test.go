@@ -20,7 +20,7 @@ func TestAReportSaysWhenTheDiskPausedAndANodeWarned(t *testing.T) {
 	runs[3].Snapshots = []bench.Snapshot{{At: 2 * time.Second, Node: 2}}
 	require.Subset(t, r.Warnings(), []string{
 		"slow: the disk itself paused 2 times, in 2 of 5 runs; the longest pause took 300ms, 1.5 s into run 3",
-		`slow: node 3 warned in the warm-up of run 2: "<i>late" (5 times on all nodes)`,
+		`slow: node 3 warned in the warm-up of run 2: "<i>late" (5 times in total)`,
 	})
 	var page, json strings.Builder
 	require.NoError(t, r.HTML(&page))
@@ -31,4 +31,15 @@ func TestAReportSaysWhenTheDiskPausedAndANodeWarned(t *testing.T) {
 	}
 	require.NotContains(t, unfolded, "<td>p90</td>")
 	require.Contains(t, json.String(), `"disk_pauses":[{"at_seconds":2.5,"for_ns":300000000}]`)
+}
+
+func TestThePageLeadsWithTheSlowestOperationOfAllRuns(t *testing.T) {
+	r := example(t)
+	run := r.Standings[0].Runs[1]
+	run.Operations[0].Latencies.Add(time.Second)
+	run.Lag.Add(900 * time.Millisecond)
+	var page strings.Builder
+	require.NoError(t, r.HTML(&page))
+	require.Contains(t, page.String(), `<td>max of all runs</td><td class="num">1s<`)
+	require.Contains(t, page.String(), "slow: the generator got no CPU time for 900ms in run 2")
 }

@@ -58,8 +58,8 @@ type table struct {
 	Rows     []row
 }
 
-// leadingFigures are the rows that a comparison shows at once. The others are folded away.
-var leadingFigures = []string{"p50", "p99", "p99.9", "max", "servers' CPU", "servers' memory"}
+// leadingFigures are the rows that a comparison shows at once, together with the maximum.
+var leadingFigures = []string{"p50", "p99", "p99.9", "servers' CPU", "servers' memory"}
 
 type fact struct{ Name, Value string }
 
@@ -113,7 +113,9 @@ func (r *Report) HTML(w io.Writer) error {
 	v.Leading = table{Label: "Figures", Subjects: v.Subjects}
 	v.Folded = table{Label: "All figures", Subjects: v.Subjects}
 	for _, row := range r.rows() {
-		if r.isSingle() || slices.Contains(leadingFigures, row.Figure.Name) {
+		if row.Figure.Name == "max" {
+			v.Leading.Rows = append(v.Leading.Rows, worstRowOf(row))
+		} else if r.isSingle() || slices.Contains(leadingFigures, row.Figure.Name) {
 			v.Leading.Rows = append(v.Leading.Rows, rowOf(row))
 		}
 		if !r.isSingle() {
@@ -207,6 +209,18 @@ func rowOf(r bench.Row) row {
 	return out
 }
 
+// worstRowOf shows each subject's highest value, since a median hides a stall in one run.
+func worstRowOf(r bench.Row) row {
+	out := rowOf(r)
+	out.Name += " of all runs"
+	for i, c := range r.Cells {
+		if len(c.Values) > 0 {
+			out.Cells[i] = displayCell{Median: Amount(r.Figure, slices.Max(c.Values))}
+		}
+	}
+	return out
+}
+
 // detailedRowOf adds the spread of each cell.
 func detailedRowOf(r bench.Row) row {
 	out := rowOf(r)
@@ -258,7 +272,7 @@ func (r *Report) Warnings() []string {
 	}
 	for _, s := range r.Standings {
 		late, dropped, failed, absent, elections, outage := 0, 0, 0., 0, 0, time.Duration(0)
-		atLeast, pauses := "", describeDiskPauses(s.Runs)
+		atLeast := ""
 		for _, r := range s.Runs {
 			if r.Overloaded() {
 				late++
@@ -277,7 +291,7 @@ func (r *Report) Warnings() []string {
 			text string
 		}{
 			{late > 0, fmt.Sprintf("the generator was overloaded in %d of %s: "+
-				"it lacked CPU time, so their latencies describe the generator more than the store",
+				"it lacked CPU time, which may explain half of the p99 or more",
 				late, human.Count(len(s.Runs), "run"))},
 			{dropped > 0, fmt.Sprintf("%s operations were dropped, because too many were in progress",
 				human.Thousands(dropped))},
@@ -285,14 +299,17 @@ func (r *Report) Warnings() []string {
 			{absent > 0, fmt.Sprintf("%s reads found nothing", human.Thousands(absent))},
 			{outage > 0, "the leader was killed, and no write was acknowledged for " + atLeast + human.Span(outage)},
 			{elections > 0, "the leader changed " + human.Count(elections, "time")},
-			{pauses != "", pauses},
 		} {
 			if w.is {
 				list = append(list, s.Name+": "+w.text)
 			}
 		}
-		for _, note := range describeNodeWarnings(s.Runs) {
-			list = append(list, s.Name+": "+note)
+		for _, note := range []string{
+			describeGeneratorPause(s.Runs), describeDiskPauses(s.Runs), describeNodeWarnings(s.Runs),
+		} {
+			if note != "" {
+				list = append(list, s.Name+": "+note)
+			}
 		}
 	}
 	return list

@@ -160,6 +160,7 @@ type jsonRun struct {
 	LagP99     time.Duration      `json:"generator_lag_p99_ns"`
 	LagMax     time.Duration      `json:"generator_lag_max_ns"`
 	Overloaded bool               `json:"generator_overloaded"`
+	Paused     bool               `json:"generator_paused"`
 	Operations []jsonOperations   `json:"operations"`
 	Errors     map[string]int     `json:"errors,omitempty"`
 	Leaders    []jsonLeaderChange `json:"leader_changes"`
@@ -256,7 +257,7 @@ func runOf(r *bench.Result) jsonRun {
 	out := jsonRun{Began: r.Began, Seconds: r.Length.Seconds(), Rate: r.Rate(), Dropped: r.Dropped, Absent: r.Absent,
 		LagP99: r.Lag.Quantile(.99), LagMax: r.Lag.Max(), Overloaded: r.Overloaded(), Errors: r.Errors,
 		Operations: []jsonOperations{}, Leaders: []jsonLeaderChange{}, Outage: r.Outage, Series: []jsonSecond{},
-		AtLeast: r.OutageAtLeast, Snapshots: len(r.Snapshots)}
+		AtLeast: r.OutageAtLeast, Snapshots: len(r.Snapshots), Paused: r.Paused()}
 	for _, o := range r.Operations {
 		out.Operations = append(out.Operations,
 			jsonOperations{
