@@ -216,7 +216,7 @@ func (p *pipeline) admitPart(ops []operationRequest, excess bool) error {
 		bytes += len(ops[i].key) + len(ops[i].value)
 	}
 	receivedAt := p.s.Backend.Now()
-	busy := p.awaitTurns(ops)
+	busy := p.awaitTurns(ops, bytes)
 	refusal, err := p.reserve(len(ops), bytes)
 	if err != nil {
 		return err
@@ -241,19 +241,19 @@ func (p *pipeline) admitPart(ops []operationRequest, excess bool) error {
 }
 
 // awaitTurns slows ops down while the node sheds load, unless one of them is a keep-alive. Each
-// operation then occupies the gate as a call of a millisecond would. At other times a pipeline
-// needs no turn: it has two goroutines however many operations it carries.
-func (p *pipeline) awaitTurns(ops []operationRequest) *service.Failure {
-	const turnOperationsMax = 16
+// operation, or each KiB of large ones, then holds a turn for a millisecond. At other times a
+// pipeline needs no turn: it has two goroutines however many operations it carries.
+func (p *pipeline) awaitTurns(ops []operationRequest, bytes int) *service.Failure {
+	const turnMillisMax = 16
 	isKeepAlive := func(q operationRequest) bool { return q.kind == kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE }
 	if !p.s.Gate.IsShedding() || slices.ContainsFunc(ops, isKeepAlive) {
 		return nil
 	}
-	for left := len(ops); left > 0 && p.s.Gate.IsShedding(); left -= turnOperationsMax {
+	for left := max(len(ops), bytes>>10); left > 0 && p.s.Gate.IsShedding(); left -= turnMillisMax {
 		if f := p.s.Enter(p.ctx); f != nil {
 			return f
 		}
-		time.AfterFunc(time.Duration(min(left, turnOperationsMax))*time.Millisecond, p.s.Gate.Leave)
+		time.AfterFunc(time.Duration(min(left, turnMillisMax))*time.Millisecond, p.s.Gate.Leave)
 	}
 	return nil
 }
