@@ -56,7 +56,7 @@ export GO
 .DEFAULT_GOAL := help
 .PHONY: up down build build-raft-core run image binary release
 .PHONY: sim demo sim-nodes chaos check test test-all test-raft-core test-quick soak fuzz search sim-bugs sim-mutants sim-etcd chaos-canary sim-cover cover
-.PHONY: bench failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
+.PHONY: bench performance failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
 .PHONY: peers etcd-compat etcd-suite etcd-apps kube kube-storage kube-move kube-bench kube-apiserver kube-runner
 .PHONY: verify fmt lint vuln generate generated cross no-replace api-compat deploy-check pictures tools gotestsum clean help help-all
 
@@ -180,15 +180,24 @@ cover: ## measure how much of the code the quick Go tests run
 # The baseline of the comparison is etcd with calls spread over its nodes, as its Go client sends them.
 # Without ARGS, the load test of shrtyk/kv-store follows, at a rate that two slow CPUs sustain.
 # It has no bounds, and --in-flight limits its sockets, so that a busy machine does not fail it.
-bench: build ## measure throughput and latency; with etcd after `make peers` (3 min)
-	@$(if $(strip $(ARGS)),,echo "1 of 2: the highest throughput of puts, for each store and API" >&2)
+# The last part writes enough for garbage collections, and for a snapshot from 3,500 puts a second.
+bench: build ## measure throughput and latency; with etcd after `make peers` (5 min)
+	@$(if $(strip $(ARGS)),,echo "1 of 3: the highest throughput of puts, for each store and API" >&2)
 	@$(LOCKSTEP) bench compare $$(if [ -x bin/peers/etcd ]; then echo etcd etcd-leader lockstep-etcd lockstep-grpc; else echo lockstep-grpc lockstep-etcd; fi) lockstep-stream lockstep-http noop-grpc --keys 20000 --for 2s --warmup 500ms $(ARGS)
 ifeq ($(strip $(ARGS)),)
-	@echo; echo "2 of 2: the latency of put, get and delete over HTTP, at a fixed rate" >&2
+	@echo; echo "2 of 3: the latency of put, get and delete over HTTP, at a fixed rate" >&2
 	@$(LOCKSTEP) bench run lockstep-http --workload mixed --rate 1500 --arrivals even --in-flight 500 --keys 1000 --for 5s --warmup 1s --out reports/bench-open
+	@echo; echo "3 of 3: the tail of the latency, over a minute of puts for each store" >&2
+	@$(LOCKSTEP) bench compare $$([ ! -x bin/peers/etcd ] || echo etcd) lockstep-etcd --keys 20000 --value-bytes 1024 --for 10s --warmup 1s --out reports/bench-sustained
 	@echo "the comparison of part 1 is in reports/bench/last/index.html" >&2
 endif
 	@if [ ! -x bin/peers/etcd ]; then echo 'etcd is not built; to compare with it, run `make peers` and then `make bench`' >&2; fi
+
+# KV_STORE=../kv-store ARGS=--resume
+performance: build build-raft-core peers ## measure and write all tables of docs/performance.md (35 min)
+	@$(GO) build -o bin/ ./bench/internal/slowbench ./internal/devtools/performance
+	@bin/performance $(ARGS)
+	@$(GO) run ./internal/devtools/charts docs/performance.md
 
 # ARGS="lockstep-grpc etcd --rounds 5 --kill-max 1s"
 failover: build ## measure how long writes wait when the leader stops or is killed
@@ -206,7 +215,7 @@ bench-clientv3: build peers ## measure Lockstep and etcd through etcd's Go clien
 	@bin/peers/etcd-compare --only speed $(ARGS)
 
 # ARGS="--rows sync-1s --stores lockstep"
-bench-slow: build peers ## measure latency with one slow disk, CPU or link, against etcd (21 min)
+bench-slow: build peers ## measure latency with one slow disk, CPU or link, against etcd (22 min)
 	$(GO) build -trimpath -o bin/slowbench ./bench/internal/slowbench
 	@bin/slowbench $(ARGS)
 
@@ -337,7 +346,7 @@ deploy-check: gotestsum ## check the manifests, Helm chart, Compose file, dashbo
 	$(GO) run github.com/rhysd/actionlint/cmd/actionlint@$(ACTIONLINT) .github/workflows/*.yml
 
 # ARGS="chaos status". The pages look best with the fonts Inter and Liberation Mono installed.
-pictures: build $(if $(ARGS),$(if $(findstring benchmark,$(ARGS)),peers),peers) ## renew docs/images from real runs; needs Chromium (4 min)
+pictures: build $(if $(ARGS),$(if $(findstring benchmark,$(ARGS)),peers),peers) ## renew docs/images from real runs; needs Chromium (6 min)
 	@$(GO) build -o bin/pictures ./internal/devtools/pictures
 	@bin/pictures $(ARGS)
 

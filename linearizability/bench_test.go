@@ -141,9 +141,8 @@ const (
 	comparisonHistories = 5
 )
 
-// TestComparisonTable prints a table that compares the time of Check with that of porcupine, for
-// docs/performance.md. Without -table it runs only the rows in which both are quick, to check that
-// they agree.
+// TestComparisonTable prints a table that compares the time of Check with that of porcupine.
+// Without -table it runs only the rows in which both are quick, to check that they agree.
 func TestComparisonTable(t *testing.T) {
 	clientCounts, unknowns := []int{2, 4}, []float64{0, 0.01}
 	if *table {

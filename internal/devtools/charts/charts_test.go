@@ -31,10 +31,10 @@ func TestChartsMatchTheirTables(t *testing.T) {
 
 func TestBarsAreProportionalToTheNamedColumns(t *testing.T) {
 	const page = "<!-- chart: b | a -->\n![Title](x.svg)\n\nText.\n\n" +
-		"| row | a | other | b |\n|---|--:|--:|--:|\n| `x<y` | 1,000 µs | ? | 250 µs |\n"
+		"| row | a | other | b |\n|---|--:|--:|--:|\n| `x<y` | 1 ms | ? | 250 µs |\n"
 	charts, err := parse(page)
 	require.NoError(t, err)
-	require.Equal(t, []barGroup{{"x<y", []bar{{250, "250 µs"}, {1000, "1,000 µs"}}}}, charts[0].groups)
+	require.Equal(t, []barGroup{{"x<y", []bar{{250, "250 µs"}, {1000, "1 ms"}}}}, charts[0].groups)
 	require.Regexp(t, `(?s)x&lt;y.*"s0"[^>]* width="105.0".*"s1"[^>]* width="420.0"`, charts[0].draw())
 
 	_, err = parse(strings.Replace(page, "b | a", "other", 1))

@@ -21,6 +21,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
 func main() {
@@ -79,6 +80,9 @@ func parse(page string) ([]barChart, error) {
 				value, err := strconv.ParseFloat(strings.ReplaceAll(numberPattern.FindString(row[column]), ",", ""), 64)
 				if err != nil {
 					return nil, fmt.Errorf("%s: %q in the row %q is not a number", c.file, row[column], g.label)
+				}
+				if d, err := time.ParseDuration(strings.ReplaceAll(row[column], " ", "")); err == nil {
+					value = float64(d) / float64(time.Microsecond) // units may differ
 				}
 				text := intervalPattern.ReplaceAllString(row[column], "%")
 				g.bars = append(g.bars, bar{value, text})
