@@ -215,7 +215,7 @@ bench-clientv3: build peers ## measure Lockstep and etcd through etcd's Go clien
 	@bin/peers/etcd-compare --only speed $(ARGS)
 
 # ARGS="--rows sync-1s --stores lockstep"
-bench-slow: build peers ## measure latency with one slow disk, CPU or link, against etcd (22 min)
+bench-slow: build peers ## measure latency with one slow disk, CPU or link, against etcd (21 min)
 	$(GO) build -trimpath -o bin/slowbench ./bench/internal/slowbench
 	@bin/slowbench $(ARGS)
 

@@ -57,9 +57,10 @@ func (t *testbed) printComparison(valid bool) {
 	}
 	fmt.Fprintf(t.out, "%s\n%s, %d rounds, warm-up %v\n\n",
 		t.report.Load(), report.Arrival(t.model), len(t.report.Standings[0].Runs), t.model.Warmup)
-	t.printRows(slices.DeleteFunc(bench.Table(t.report.Standings), func(r bench.Row) bool {
-		return !slices.Contains(comparisonColumns, r.Figure.Name)
-	}))
+	position := func(r bench.Row) int { return slices.Index(comparisonColumns, r.Figure.Name) }
+	shown := slices.DeleteFunc(bench.Table(t.report.Standings), func(r bench.Row) bool { return position(r) < 0 })
+	slices.SortFunc(shown, func(a, b bench.Row) int { return position(a) - position(b) })
+	t.printRows(shown)
 	for rows := range slices.Chunk(bench.KindTable(t.report.Standings), bench.KindFigures) {
 		fmt.Fprintln(t.out)
 		t.printRows(rows)

@@ -21,9 +21,4 @@
   title: saturating load
   changes_max: 1
   alone: true
-  flags: [--open=false, --coordination=false, --clients, "128", --rate, "1000000"]
-- name: crowded
-  title: 1,000 clients
-  changes_max: 0
-  alone: true
   flags: [--open=false, --coordination=false, --clients, "1000", --rate, "1000000"]
