@@ -17,11 +17,11 @@ import (
 // The dimensions of the charts, in SVG user units. The page scales them.
 const (
 	chartWidth  = 960
-	chartHeight = 220
-	chartLeft   = 64
+	chartHeight = 240
+	chartLeft   = 84
 	chartRight  = 16
-	chartTop    = 10
-	chartBottom = 24
+	chartTop    = 18
+	chartBottom = 40
 	// colours is the number of distinct colours for subjects.
 	colours = 8
 	// ninesMax is the extent of the percentile axis. Its last step leads to the maximum.
@@ -55,7 +55,7 @@ func (p *plot) verticalGridLine(share float64, label string) {
 	if share > .98 {
 		anchor = "end"
 	}
-	p.Text("", p.x(share), chartHeight-6, anchor, label)
+	p.Text("", p.x(share), chartHeight-8, anchor, label)
 }
 
 // drawCurve draws a curve through the points, whose coordinates are from 0 to 1. subject, the index
