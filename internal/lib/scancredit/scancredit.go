@@ -38,31 +38,30 @@ type block struct {
 var (
 	blocks   [BytesMax / blockBytes]atomic.Pointer[block]
 	reserved atomic.Uint64 // the number of blocks
-	roots    atomic.Uint64 // how many of them have a finalizer
 )
 
 // Reserve reserves as much credit as suits Go's memory limit. Calls must not overlap.
 //
-// The collector scans a block with a finalizer as a root, before the goroutines' stacks, whereas
-// the credit of other blocks often comes late. But it counts such a block twice, and the scavenger
-// counts it once. If the limit is raised by LiveBytes, the scavenger may keep the difference as
-// free pages. So only a small share of the limit gets finalizers.
+// The credit is at most a 64th of the limit, for two reasons. Assists are what keeps a burst of
+// allocations within the limit, so on a busy machine the heap can pass its goal by about the
+// credit. And if the limit is raised by LiveBytes, the scavenger, which counts only Bytes, may keep
+// the difference as free pages.
 func Reserve(limitBytes uint64) {
-	bytes, rootBytes := min(BytesMax, limitBytes/4), limitBytes/64
+	bytes := min(BytesMax, limitBytes/64)
 	for i := reserved.Load(); i < bytes/blockBytes; i = reserved.Add(1) {
 		b := new(block)
 		// The allocator has written zeros if it reused pages. An error only leaves them in memory.
 		_ = unix.Madvise(unsafe.Slice((*byte)(unsafe.Pointer(b)), blockBytes), unix.MADV_DONTNEED)
 		blocks[i].Store(b)
-		if i < rootBytes/blockBytes {
-			runtime.SetFinalizer(b, func(*block) {})
-			roots.Add(1)
-		}
+		// The collector scans a block with a finalizer as a root, before the goroutines' stacks.
+		// Otherwise its credit often comes too late.
+		runtime.SetFinalizer(b, func(*block) {})
 	}
 }
 
 // Bytes returns how much of Go's allocated heap is credit.
 func Bytes() uint64 { return reserved.Load() * blockBytes }
 
-// LiveBytes returns how much of Go's live heap and heap goal is credit.
-func LiveBytes() uint64 { return Bytes() + roots.Load()*blockBytes }
+// LiveBytes returns how much of Go's live heap and heap goal is credit. The collector counts a
+// block with a finalizer twice.
+func LiveBytes() uint64 { return 2 * Bytes() }

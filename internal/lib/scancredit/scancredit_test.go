@@ -56,7 +56,6 @@ func TestCreditPreventsAssistsAndTakesNoMemory(t *testing.T) {
 	}
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2))
 	t.Cleanup(func() {
-		roots.Store(0)
 		for i := range reserved.Swap(0) {
 			runtime.SetFinalizer(blocks[i].Swap(nil), nil)
 		}
