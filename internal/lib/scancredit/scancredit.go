@@ -42,10 +42,8 @@ var (
 
 // Reserve reserves as much credit as suits Go's memory limit. Calls must not overlap.
 //
-// The credit is at most a 64th of the limit, for two reasons. Assists are what keeps a burst of
-// allocations within the limit, so on a busy machine the heap can pass its goal by about the
-// credit. And if the limit is raised by LiveBytes, the scavenger, which counts only Bytes, may keep
-// the difference as free pages.
+// The credit is at most a 64th of the limit. Assists are what keeps a burst of allocations within
+// the limit, so on a busy machine the heap can pass its goal by about the credit.
 func Reserve(limitBytes uint64) {
 	bytes := min(BytesMax, limitBytes/64)
 	for i := reserved.Load(); i < bytes/blockBytes; i = reserved.Add(1) {
