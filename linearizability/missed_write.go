@@ -155,17 +155,17 @@ func (k *keyCheck) explainMissedWrite(m missedWrite) verdict.Contradiction {
 		Kind: verdict.RevisionBackwards, Operations: []int32{k.p.Index[m.result], k.p.Index[m.missed]},
 	}
 	slices.Sort(why.Operations)
-	asked, by := k.h.ClientName(o.Client), k.h.ClientName(w.Client)
+	by := k.h.ClientName(w.Client)
 	if len(effectiveWrites(w)) == 0 {
-		why.Sentence = fmt.Sprintf("%s, but %s by %s had shown revision %d before %s asked",
-			k.describeResult(o), w.Call(), by, w.Revision, asked)
+		why.Sentence = fmt.Sprintf("%s by %s saw revision %d, but later %s",
+			w.Call(), by, w.Revision, k.describeResult(o))
 		return why
 	}
 	if len(effectiveWrites(o)) == 0 {
 		why.Kind = verdict.StaleRead
 	}
-	why.Sentence = fmt.Sprintf("%s, which misses %s by %s (revision %d), done before %s asked",
-		k.describeResult(o), w.Call(), by, w.Revision, asked)
+	why.Sentence = fmt.Sprintf("%s by %s created revision %d, but later %s",
+		w.Call(), by, w.Revision, k.describeResult(o))
 	return why
 }
 

@@ -33,28 +33,30 @@ func TestSentencesOfTransactions(t *testing.T) {
 			put(1, "ab", "p", 2, 0, 10), put(2, "x", "1", 3, 12, 14), put(2, "ab", "q", 4, 20, 30),
 			read(1, 3, 40, 50, p),
 		},
-			"range a* by client 1 (revision 3) returned ab=p at revision 2, " +
-				"which misses put ab=q by client 2 (revision 4), done before client 1 asked", verdict.StaleRead,
+			"put ab=q by client 2 created revision 4, " +
+				"but later range a* by client 1 (revision 3) returned ab=p at revision 2", verdict.StaleRead,
 			[]int32{2, 3}},
 		{"an old pair at the newest revision",
 			[]history.Operation{
 				put(1, "ab", "p", 2, 0, 10), put(2, "x", "1", 3, 12, 14), put(2, "ab", "q", 4, 20, 30),
 				read(1, 4, 40, 50, p),
-			}, "range a* by client 1 (revision 4) returned ab=p at revision 2, " +
-				"which misses put ab=q by client 2 (revision 4), done before client 1 asked", verdict.StaleRead,
+			}, "put ab=q by client 2 created revision 4, " +
+				"but later range a* by client 1 (revision 4) returned ab=p at revision 2", verdict.StaleRead,
 			[]int32{2, 3}},
 		{"another key: the first write that is missing",
 			[]history.Operation{
 				put(1, "ab", "p", 2, 0, 10), put(2, "x", "1", 3, 12, 14), put(2, "x", "2", 4, 20, 30),
 				read(1, 2, 40, 50, p),
-			}, "range a* by client 1 (revision 2) returned ab=p at revision 2, " +
-				"which misses put x=1 by client 2 (revision 3), done before client 1 asked", verdict.StaleRead,
+			}, "put x=1 by client 2 created revision 3, " +
+				"but later range a* by client 1 (revision 2) returned ab=p at revision 2", verdict.StaleRead,
 			[]int32{1, 3}},
 		{"a write", []history.Operation{put(1, "ab", "p", 3, 0, 10), put(2, "x", "1", 2, 12, 14)},
-			"put x=1 by client 2 (revision 2) was done, which misses put ab=p by client 1 (revision 3), done before client 2 asked",
+			"put ab=p by client 1 created revision 3, " +
+				"but later put x=1 by client 2 (revision 2) was done",
 			verdict.RevisionBackwards, []int32{0, 1}},
 		{"reads only", []history.Operation{read(2, 2, 0, 10), read(1, 1, 20, 30)},
-			"range a* by client 1 (revision 1) returned no keys, but range a* by client 2 had shown revision 2 before client 1 asked",
+			"range a* by client 2 saw revision 2, " +
+				"but later range a* by client 1 (revision 1) returned no keys",
 			verdict.RevisionBackwards, []int32{0, 1}},
 		{"touching at one instant is concurrent",
 			[]history.Operation{

@@ -80,7 +80,7 @@ func TestLongKeyExplainsSmall(t *testing.T) {
 			got := Key(h, spec, p, nil)
 			require.Equal(t, verdict.StaleRead, got.Kind, "%s", got.Sentence)
 			require.Len(t, got.Operations, 3, "%s", got.Sentence)
-			require.Contains(t, got.Sentence, "get by client 91 returned first (put by client 90), which client")
+			require.Regexp(t, `overwrote first \(put by client 90\) .* later get by client 91 returned first`, got.Sentence)
 		})
 	}
 }
@@ -116,7 +116,8 @@ func TestConflictIsAStart(t *testing.T) {
 	require.NoError(t, err)
 	first := Key(bad, spec, p, nil)
 	require.Equal(t, []int32{0, 1, 2}, first.Operations)
-	second := "on key k, get by client 3 returned v2 (put by client 2), which client 5 overwrote with v5 before client 3 asked"
+	second := "on key k, client 5 overwrote v2 (put by client 2) with v5, " +
+		"but a later get by client 3 returned v2"
 	require.Equal(t, second, Key(bad, spec, p, []int32{4, 3, 1}).Sentence)
 	require.Equal(t, second, Key(bad, spec, p, []int32{4, 3}).Sentence)
 	writerLeftOut := keyOf("k", put(9, 0, 1, "x"), put(9, 2, 3, "y"), get(9, 4, 5, "x"),

@@ -121,8 +121,8 @@ func (k *explainer) classifyStaleRead(r staleRead) *verdict.Contradiction {
 		return c
 	}
 	if k.ops[r.newer].Kind == history.Delete && k.isAcknowledged(r.newer) {
-		sentence := fmt.Sprintf("%s%s, which %s had deleted before %s asked", k.describeResultOn(r.read, r.old),
-			k.describeOrigin(r.old, r.from), k.clientName(r.newer), k.clientName(r.read))
+		sentence := fmt.Sprintf("%s deleted %s%s, but a later %s", k.clientName(r.newer),
+			k.formatValue(r.old), k.describeOrigin(r.old, r.from), k.describeResultOn(r.read, r.old))
 		return k.newContradiction(verdict.ResurrectedDelete, sentence, r.from.last, r.newer, r.read)
 	}
 	if newer := k.originOf(r.new, returnTime(k.ops[r.newer])); !r.new.Present && newer.last >= 0 &&
@@ -159,8 +159,8 @@ func (k *explainer) describeOverwrite(r staleRead, kind verdict.Kind, more strin
 		}
 		return k.newContradiction(kind, sentence, r.from.last, r.newer, r.read)
 	}
-	sentence := fmt.Sprintf("%s%s, which %s overwrote with %s before %s asked%s", result,
-		k.describeOrigin(r.old, r.from), k.clientName(r.newer), k.formatValue(r.new), k.clientName(r.read), more)
+	sentence := fmt.Sprintf("%s overwrote %s%s with %s, but a later %s%s", k.clientName(r.newer),
+		k.formatValue(r.old), k.describeOrigin(r.old, r.from), k.formatValue(r.new), result, more)
 	return k.newContradiction(kind, sentence, r.from.last, r.newer, r.read)
 }
 

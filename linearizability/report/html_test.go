@@ -62,7 +62,7 @@ func TestThePageOfAFailedRunShowsNoPass(t *testing.T) {
 func TestPageSaysWhy(t *testing.T) {
 	page := htmlOf(t, example())
 	for _, want := range []string{
-		">Violation</h1>", "Get by reader returned v1, which client 2 overwrote before reader asked.", "stale read",
+		">Violation</h1>", "Client 2 overwrote v1, but a later get by reader returned v1.", "stale read",
 		"lockstep check --json run.jsonl", "lockstep chaos --seed 7", "not checked: 1 refused",
 		"1 key undecided:", "The search ended after 1,000 steps; give it more with --budget. (b)", "1.25 ms",
 		"<code>put v2 if it equals v1</code>", ">2,000 ns<", ">2, key 1<",

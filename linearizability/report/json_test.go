@@ -51,7 +51,7 @@ func example() Checked {
 				{Key: "a", Operations: 3, Verdict: verdict.Violation, Tier: verdict.Search, Steps: 12,
 					Partial: [][]int32{{0, 1}}, Contradiction: &verdict.Contradiction{
 						Kind: verdict.StaleRead, Operations: []int32{0, 1, 2},
-						Sentence: "get by reader returned v1, which client 2 overwrote before reader asked"}},
+						Sentence: "client 2 overwrote v1, but a later get by reader returned v1"}},
 				{Key: "b", Operations: 2, Verdict: verdict.Undecided, Steps: 1000,
 					Reason: "the search ended after 1,000 steps; give it more with --budget"},
 				{Key: "\x00\xff", Verdict: verdict.Linearizable},

@@ -36,7 +36,7 @@ func TestJUnit(t *testing.T) {
 	a, b, c := suite.Cases[0], suite.Cases[1], suite.Cases[2]
 	require.Equal(t, "a", a.Name)
 	require.Equal(t, "run.jsonl", a.Class)
-	require.Equal(t, "get by reader returned v1, which client 2 overwrote before reader asked", a.Failure.Message)
+	require.Equal(t, "client 2 overwrote v1, but a later get by reader returned v1", a.Failure.Message)
 	require.Equal(t, "stale-read", a.Failure.Type)
 	require.Contains(t, a.Failure.Text,
 		"2. client 2: key a: put v2 if it equals v1 → done, invoked at 3000 ns, returned at 4000 ns, line 4\n")

@@ -173,7 +173,7 @@ func (c *checker) describeConflict(x *conflict) (verdict.Kind, string, []int32) 
 	if w == none {
 		return verdict.Unorderable, asked + " does not fit the state at its revision", nil
 	}
-	return verdict.RevisionReused, fmt.Sprintf("%s wrote, but its revision is that of %s",
+	return verdict.RevisionReused, fmt.Sprintf("%s wrote, but its revision belongs to %s",
 		asked, c.describeWrite(w, x.at)), []int32{w}
 }
 
@@ -245,7 +245,7 @@ func (c *checker) describeWrongVersion(x *conflict) (verdict.Kind, string, []int
 	case !keyOnly && !c.wasAttempted(x.lo, x.pair.Value):
 		return verdict.Phantom, text + ", which no client wrote", nil
 	case mod != 0 && mod >= found.mod && w != none && w != found.by:
-		return verdict.RevisionMismatch, fmt.Sprintf("%s, but revision %d is that of %s",
+		return verdict.RevisionMismatch, fmt.Sprintf("%s, but revision %d belongs to %s",
 			text, mod, c.describeWrite(w, mod)), []int32{w}
 	case found.by == none:
 		return verdict.Phantom, fmt.Sprintf("%s, but no client had written %s at revision %d",
@@ -304,14 +304,14 @@ func (c *checker) describeNoWriter(x *conflict, text string, keyOnly bool) (verd
 		by = int32(i)
 		switch {
 		case o.Outcome == history.Refused || o.Outcome == history.ConditionFailed:
-			kind, why = verdict.RefusedRead, fmt.Sprintf("which only %s by %s wrote, and that was refused",
+			kind, why = verdict.RefusedRead, fmt.Sprintf("but that value comes only from %s by %s, which was refused",
 				c.describeCall(by), c.clientName(by))
 		case o.Revision != 0:
 			return verdict.RevisionMismatch, fmt.Sprintf("%s, but it was written at another revision, by %s",
 				text, c.describeWrite(by, o.Revision)), []int32{by}
 		case c.floors[i].revision >= x.at:
 			kind, why = verdict.FutureRead, fmt.Sprintf(
-				"but %s by %s, which wrote it, was asked for only after revision %d had been shown",
+				"but %s by %s, which wrote it, began only after revision %d had been shown",
 				c.describeCall(by), c.clientName(by), c.floors[i].revision)
 		default:
 			kind, why = verdict.RevisionMismatch,

@@ -33,7 +33,7 @@ func (c *checker) checkInvariants() *verdict.Contradiction {
 			kind = verdict.SplitBrain
 		}
 		return c.contradiction(kind,
-			fmt.Sprintf("%s by %s and %s by %s both took effect at revision %d, which one write alone can have",
+			fmt.Sprintf("%s by %s and %s by %s both took effect at revision %d, but each write must have its own",
 				c.describeCall(a.op), c.clientName(a.op), c.describeCall(b.op), c.clientName(b.op), a.at), a.op, b.op)
 	}
 	if why := c.checkRealTimeOrder(); why != nil {
@@ -165,24 +165,24 @@ func (c *checker) checkRealTimeOrder() *verdict.Contradiction {
 			}
 		}
 		if missed != none {
-			return c.contradiction(verdict.StaleRead, fmt.Sprintf("%s misses %s, done before %s asked",
-				c.describeResult(v.op), c.describeWrite(missed, c.h.Operations[missed].Revision), c.clientName(v.op)),
-				v.op, missed)
+			sentence := fmt.Sprintf("%s was acknowledged, but later %s",
+				c.describeWrite(missed, c.h.Operations[missed].Revision), c.describeOlderRead(v.op))
+			return c.contradiction(verdict.StaleRead, sentence, v.op, missed)
 		}
 	}
 	return c.contradiction(verdict.RevisionBackwards,
-		fmt.Sprintf("%s was done after %s had shown revision %d",
+		fmt.Sprintf("%s began after %s had already shown revision %d",
 			c.describeOperation(v.op), c.describeOperation(f.by), f.revision), v.op, f.by)
 }
 
-// describeResult describes an operation and its result, as the subject of a sentence.
-func (c *checker) describeResult(i int32) string {
+// describeOlderRead describes an operation that read too old a revision, and its result.
+func (c *checker) describeOlderRead(i int32) string {
 	o := &c.h.Operations[i]
-	text := o.Result()
-	if o.Kind == history.Get || o.Kind == history.Transact && text != "done" {
-		return fmt.Sprintf("%s returned %s, which", c.describeOperation(i), truncate(text))
+	text := fmt.Sprintf("%s by %s read the older revision %d", c.describeCall(i), c.clientName(i), o.Revision)
+	if result := o.Result(); o.Kind == history.Get || (o.Kind == history.Transact && result != "done") {
+		text += " and returned " + truncate(result)
 	}
-	return c.describeOperation(i)
+	return text
 }
 
 // readsKeyOf reports whether the operation with the index `read` accesses a key that the operation

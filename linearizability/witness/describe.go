@@ -55,17 +55,17 @@ func (l *contractChecker) describeOutcome(i int32) string {
 	return s
 }
 
-// describeObserved returns what a failed condition observed: " meeting v7 (revision 9)".
+// describeObserved returns what a failed condition observed: " and found v7 (revision 9)".
 func describeObserved(o *history.Operation) string {
 	switch {
 	case o.HasObserved && !o.Observed.Present:
-		return " meeting nothing"
+		return " and found nothing"
 	case o.HasObserved && o.KeyRevision != 0:
-		return fmt.Sprintf(" meeting %s (revision %d)", o.Observed, o.KeyRevision)
+		return fmt.Sprintf(" and found %s (revision %d)", o.Observed, o.KeyRevision)
 	case o.HasObserved:
-		return " meeting " + o.Observed.String()
+		return " and found " + o.Observed.String()
 	case o.KeyRevision != 0:
-		return fmt.Sprintf(" meeting revision %d", o.KeyRevision)
+		return fmt.Sprintf(" and found revision %d", o.KeyRevision)
 	}
 	return ""
 }
@@ -120,10 +120,15 @@ func (l *contractChecker) describeVersion(p version) string {
 // if real-time order shows that p precedes operation i. Otherwise it is "by then", which means by
 // the revision of i.
 func (l *contractChecker) describeMoment(p version, i int32) string {
-	if p.by != none && l.Operations[p.by].Return < l.Operations[i].Invoke {
+	if l.precedes(p, i) {
 		return "before " + l.clientName(i) + " asked"
 	}
 	return "by then"
+}
+
+// precedes reports whether a result had shown the version p before operation i was invoked.
+func (l *contractChecker) precedes(p version, i int32) bool {
+	return p.by != none && l.Operations[p.by].Return < l.Operations[i].Invoke
 }
 
 // verb returns what the write of this version did to the previous value: "overwritten" or
@@ -138,7 +143,7 @@ func (p version) verb() string {
 func (l *contractChecker) describeReusedRevision(first, second int32) string {
 	a, b := &l.Operations[first], &l.Operations[second]
 	if a.Client == b.Client {
-		return fmt.Sprintf("%s on %s and %s's %s on %s both took effect at revision %d, which one write alone can have",
+		return fmt.Sprintf("%s on %s and %s's %s on %s both took effect at revision %d, but each write must have its own",
 			l.describeWriteCall(first), history.Text(a.Key), l.clientName(second), b.Call(),
 			history.Text(b.Key), b.Revision)
 	}
@@ -153,7 +158,7 @@ func (l *contractChecker) describeWriteCall(i int32) string {
 }
 
 func (l *contractChecker) describeTwoKeys(a, b int32, revision uint64) string {
-	return fmt.Sprintf("%s and %s both name revision %d, but one write has one key",
+	return fmt.Sprintf("%s, and %s, but revision %d can't have written both keys",
 		l.describeResult(a), l.describeResult(b), revision)
 }
 
@@ -163,29 +168,29 @@ func (l *contractChecker) describeTwoValues(a, b int32, revision uint64) string 
 }
 
 func (l *contractChecker) describeFutureCondition(i int32) string {
-	return fmt.Sprintf("%s, so it met a revision that was not older than its own", l.describeResult(i))
+	return fmt.Sprintf("%s, but the revision in its condition did not exist yet", l.describeResult(i))
 }
 
 func (l *contractChecker) describeAbsentWithRevision(i int32) string {
-	return fmt.Sprintf("%s, and yet named revision %d of the key", l.describeResult(i), l.Operations[i].KeyRevision)
+	return fmt.Sprintf("%s, but also reported that the key has revision %d", l.describeResult(i), l.Operations[i].KeyRevision)
 }
 
 func (l *contractChecker) describeFutureKeyRevision(i int32) string {
-	return fmt.Sprintf("%s, so it saw a write that is newer than the store was", l.describeResult(i))
+	return fmt.Sprintf("%s, but a key's revision can't be newer than the store's", l.describeResult(i))
 }
 
 func (l *contractChecker) describeWrongFailure(i int32) string {
-	return fmt.Sprintf("%s, which is what it asked for", l.describeResult(i))
+	return fmt.Sprintf("%s, although that satisfies its condition", l.describeResult(i))
 }
 
 func (l *contractChecker) describeOtherWrite(reader, writer int32, revision uint64) string {
 	w := &l.Operations[writer]
-	return fmt.Sprintf("%s, but revision %d is that of %s's %s on %s",
+	return fmt.Sprintf("%s, but revision %d belongs to %s's %s on %s",
 		l.describeResult(reader), revision, l.clientName(writer), w.Call(), history.Text(w.Key))
 }
 
 func (l *contractChecker) describeFutureRead(reader, writer int32) string {
-	return fmt.Sprintf("%s before %s asked for the %s that wrote it",
+	return fmt.Sprintf("%s before %s began the %s that wrote it",
 		l.describeResult(reader), l.clientName(writer), noun(l.Operations[writer].Kind))
 }
 
@@ -203,18 +208,18 @@ func (l *contractChecker) describeOtherRevision(c claim, writer int32) string {
 }
 
 func (l *contractChecker) describeTooFewWrites(c, earlier claim, writes int) string {
-	return fmt.Sprintf("%s, and %s knew %s under revision %d, but of its writes with an unknown outcome (%d) too few "+
-		"can have had these revisions",
+	return fmt.Sprintf("%s, and %s saw %s with revision %d, but too few writes of that value "+
+		"(%d of unknown outcome) can have had these revisions",
 		l.describeResult(c.by), l.clientName(earlier.by), c.value, earlier.revision, writes)
 }
 
 func (l *contractChecker) describeRefusedRead(reader, writer int32) string {
-	return fmt.Sprintf("%s, which only %s wrote, and that was refused",
+	return fmt.Sprintf("%s, but that value comes only from %s, which was refused",
 		l.describeResult(reader), l.describeWrite(writer))
 }
 
 func (l *contractChecker) describeLateWrite(c claim, writer, passed int32) string {
-	return fmt.Sprintf("%s, but %s, which wrote it, was asked for only after %s",
+	return fmt.Sprintf("%s, but %s, which wrote it, began only after %s",
 		l.describeResult(c.by), l.describeWrite(writer), l.describeResult(passed))
 }
 
@@ -237,8 +242,11 @@ func (t *keyHistory) describeOverwritten(d precondition, p version, kind verdict
 		return fmt.Sprintf("%s, but revision %d had been %s by %s",
 			t.describePrecondition(d), d.revision, p.verb(), t.describeVersion(p))
 	}
-	return fmt.Sprintf("%s, which %s had %s %s",
-		t.describePrecondition(d), t.describeVersion(p), p.verb(), t.describeMoment(p, d.op))
+	if o := &t.Operations[d.op]; !o.Stale && !p.inferred && t.precedes(p, d.op) && returnsOlder(o, p) {
+		return t.describeMissedWrite(d.op, p)
+	}
+	return fmt.Sprintf("%s, but %s had already %s that value",
+		t.describePrecondition(d), t.describeVersion(p), p.verb())
 }
 
 func (t *keyHistory) describeMismatch(d precondition, p version, kind verdict.Kind) string {
@@ -254,12 +262,12 @@ func (t *keyHistory) describeMismatch(d precondition, p version, kind verdict.Ki
 		s += fmt.Sprintf(", but %s had taken effect %s and nothing removed it",
 			t.describeVersion(p), t.describeMoment(p, d.op))
 	case p.hasValue:
-		s += fmt.Sprintf(", but what the key held was %s, from %s", p.value, t.describeVersion(p))
+		s += fmt.Sprintf(", but the key held %s, from %s", p.value, t.describeVersion(p))
 	default:
-		s += fmt.Sprintf(", but what the key held was from %s", t.describeVersion(p))
+		s += fmt.Sprintf(", but the key's value came from %s", t.describeVersion(p))
 	}
 	if p.seenBy != none && p.seen >= d.at {
-		s += fmt.Sprintf(", since %s still met that at revision %d",
+		s += fmt.Sprintf(", since %s still saw it at revision %d",
 			t.clientName(p.seenBy), t.Operations[p.seenBy].Revision)
 	} else if t.hasUnknownWrites() {
 		s += ", and no write of unknown outcome can have changed that in time"
@@ -272,15 +280,34 @@ func (t *keyHistory) hasUnknownWrites() bool {
 	return len(t.unknown.puts.writes)+len(t.unknown.deletes.writes)+len(t.unknown.appends.writes) > 0
 }
 
+// returnsOlder reports whether o is a get that returned a value from before the version p.
+func returnsOlder(o *history.Operation, p version) bool {
+	return o.Kind == history.Get && o.Observed.Present && o.KeyRevision != 0 && o.KeyRevision < p.revision
+}
+
+// describeMissedWrite describes the write of the version p, and then operation i, which was invoked
+// after that write had returned, but saw an older state.
 func (l *contractChecker) describeMissedWrite(i int32, p version) string {
-	result := l.describeResult(i)
-	if o := &l.Operations[i]; o.Kind == history.Get && o.KeyRevision == o.Revision {
-		result = l.describeOutcome(i) // which names that revision already
+	o, w := &l.Operations[i], &l.Operations[p.by]
+	effect := "deleted " + history.Text(w.Key)
+	switch w.Kind {
+	case history.Put:
+		effect = fmt.Sprintf("put %s = %s", history.Text(w.Key), w.Value)
+	case history.Append:
+		effect = fmt.Sprintf("appended %s to %s", w.Value, history.Text(w.Key))
 	}
-	return fmt.Sprintf("%s, which misses %s, done before %s asked", result, l.describeVersion(p), l.clientName(i))
+	result := fmt.Sprintf("%s at the older revision %d", l.describeOutcome(i), o.Revision)
+	if returnsOlder(o, p) {
+		result = fmt.Sprintf("get by %s returned the older %s (revision %d)",
+			l.clientName(i), o.Observed, o.KeyRevision)
+	}
+	return fmt.Sprintf("%s %s (revision %d), but a later %s", l.clientName(p.by), effect, p.revision, result)
 }
 
 func (l *contractChecker) describeBackwards(i, before int32) string {
-	return fmt.Sprintf("%s, but %s before %s asked: revisions went backwards",
-		l.describeResult(i), l.describeResult(before), l.clientName(i))
+	rule := "revisions went backwards"
+	if l.Operations[i].Revision == l.Operations[before].Revision {
+		rule = "a write must create a new revision"
+	}
+	return fmt.Sprintf("%s, but a later %s: %s", l.describeResult(before), l.describeResult(i), rule)
 }

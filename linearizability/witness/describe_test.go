@@ -98,25 +98,25 @@ func TestContractSentences(t *testing.T) {
 		sentence   string
 	}{
 		{"stale", contract().add(2, put("v7", 9)).add(1, put("v8", 11)).add(3, get("v7", 9, 12)), verdict.StaleRead,
-			[]int32{1, 2}, "get k1 by client 3 returned v7 (revision 9) at revision 12, " +
-				"which client 1's put of v8 (revision 11) had overwritten before client 3 asked"},
+			[]int32{1, 2}, "client 1 put k1 = v8 (revision 11), " +
+				"but a later get by client 3 returned the older v7 (revision 9)"},
 		{"stale at its revision", contract().add(2, put("v7", 9)).add(1, put("v8", 11)).add(3, get("v7", 9, 10)),
-			verdict.StaleRead, []int32{1, 2}, "get k1 by client 3 returned v7 (revision 9) at revision 10, " +
-				"which misses client 1's put of v8 (revision 11), done before client 3 asked"},
+			verdict.StaleRead, []int32{1, 2}, "client 1 put k1 = v8 (revision 11), " +
+				"but a later get by client 3 returned the older v7 (revision 9)"},
 		{"stale at the revision of its value", contract().add(2, put("v7", 9)).add(1, put("v8", 11)).add(3, get("v7", 9, 9)),
-			verdict.StaleRead, []int32{1, 2}, "get k1 by client 3 returned v7 (revision 9), " +
-				"which misses client 1's put of v8 (revision 11), done before client 3 asked"},
+			verdict.StaleRead, []int32{1, 2}, "client 1 put k1 = v8 (revision 11), " +
+				"but a later get by client 3 returned the older v7 (revision 9)"},
 		{"stale among reads of an unknown write",
 			contract().add(2, put("v7", 9)).add(1, lost(put("v8", 0))).add(3, get("v8", 11, 11)).add(4,
 				get("v7", 9, 12)), verdict.StaleRead, []int32{1, 2, 3},
-			"get k1 by client 4 returned v7 (revision 9) at revision 12, which client 1's put of v8 (revision 11, " +
-				"according to client 3) had overwritten before client 4 asked"},
+			"get k1 by client 4 returned v7 (revision 9) at revision 12, " +
+				"but client 1's put of v8 (revision 11, according to client 3) had already overwritten that value"},
 		{"overlapping", contract().add(2, put("v7", 9)).add(1, put("v8", 11)).add(3, get("v7", 9, 12)).at(21, 30),
 			verdict.StaleRead, []int32{1, 2}, "get k1 by client 3 returned v7 (revision 9) at revision 12, " +
-				"which client 1's put of v8 (revision 11) had overwritten by then"},
+				"but client 1's put of v8 (revision 11) had already overwritten that value"},
 		{"resurrected", contract().add(2, put("v7", 9)).add(1, del(11)).add(3, get("v7", 9, 12)),
-			verdict.ResurrectedDelete, []int32{1, 2}, "get k1 by client 3 returned v7 (revision 9) at revision 12, " +
-				"which client 1's delete (revision 11) had deleted before client 3 asked"},
+			verdict.ResurrectedDelete, []int32{1, 2}, "client 1 deleted k1 (revision 11), " +
+				"but a later get by client 3 returned the older v7 (revision 9)"},
 		{"found deleted", contract().add(1, put("v7", 9)).add(1, del(11)).add(3, existed(put("v9", 12), history.Yes)),
 			verdict.ResurrectedDelete, []int32{1, 2}, "put v9 on k1 by client 3 found the key at revision 12, " +
 				"but client 1's delete (revision 11) had removed the key before client 3 asked"},
@@ -136,8 +136,9 @@ func TestContractSentences(t *testing.T) {
 		{"lost though met later", contract().add(1, put("v7", 9)).add(2, lost(del(0))).add(3, nothing(12)).add(4,
 			get("v7", 9, 14)),
 			verdict.LostUpdate, []int32{0, 2, 3},
-			"get k1 by client 3 found nothing at revision 12, but client 1's put of v7 (revision 9) had taken effect " +
-				"before client 3 asked and nothing removed it, since client 4 still met that at revision 14"},
+			"get k1 by client 3 found nothing at revision 12, " +
+				"but client 1's put of v7 (revision 9) had taken effect before client 3 asked and nothing removed" +
+				" it, since client 4 still saw it at revision 14"},
 		{"condition on what was overwritten",
 			contract().add(1, put("v7", 9)).add(2, put("v8", 10)).add(3, when(put("v9", 11), ifRevision(9))),
 			verdict.LostUpdate, []int32{1, 2}, "put v9 if at revision 9 on k1 by client 3 succeeded at revision 11, " +
@@ -160,7 +161,7 @@ func TestContractSentences(t *testing.T) {
 			"delete if present on k1 by client 3 found the key at revision 4, but no client had written k1 by then"},
 		{"reused", contract().add(1, put("v7", 9)).add(1, on("k2", put("v8", 9))), verdict.RevisionReused,
 			[]int32{0, 1}, "client 1's put v7 on k1 and client 1's put v8 on k2 both took effect at revision 9, " +
-				"which one write alone can have"},
+				"but each write must have its own"},
 		{"two leaders", contract().add(1, put("v7", 9)).add(2, on("k2", del(9))).at(10, 15), verdict.SplitBrain,
 			[]int32{0, 1},
 			"client 1's put v7 on k1 and client 2's delete on k2 both have revision 9, so two leaders assigned it"},
@@ -170,63 +171,69 @@ func TestContractSentences(t *testing.T) {
 				"but get k1 by client 4 returned v8 (revision 9) at revision 9: revision 9 can't have written both"},
 		{"two keys", contract().add(1, lost(put("v7", 0))).add(1, lost(on("k2", put("v8", 0)))).add(3,
 			get("v7", 9, 9)).add(4, on("k2", get("v8", 9, 9))), verdict.SplitBrain, []int32{2, 3},
-			"get k1 by client 3 returned v7 (revision 9) at revision 9 and get k2 by client 4 returned v8 (revision " +
-				"9) at revision 9 both name revision 9, but one write has one key"},
+			"get k1 by client 3 returned v7 (revision 9) at revision 9, and get k2 by client 4 returned v8 " +
+				"(revision 9) at revision 9, " +
+				"but revision 9 can't have written both keys"},
 		{"backwards", contract().add(1, put("v7", 9)).add(2, on("k2", put("v8", 8))), verdict.RevisionBackwards,
-			[]int32{0, 1}, "put v8 on k2 by client 2 succeeded at revision 8, " +
-				"but put v7 on k1 by client 1 succeeded at revision 9 before client 2 asked: revisions went backwards"},
+			[]int32{0, 1}, "put v7 on k1 by client 1 succeeded at revision 9, " +
+				"but a later put v8 on k2 by client 2 succeeded at revision 8: revisions went backwards"},
 		{"a write at a revision that was met before", contract().add(3, nothing(9)).add(2, on("k2", put("v8", 9))),
-			verdict.RevisionBackwards, []int32{0, 1}, "put v8 on k2 by client 2 succeeded at revision 9, " +
-				"but get k1 by client 3 found nothing at revision 9 before client 2 asked: revisions went backwards"},
+			verdict.RevisionBackwards, []int32{0, 1}, "get k1 by client 3 found nothing at revision 9, " +
+				"but a later put v8 on k2 by client 2 succeeded at revision 9: a write must create a new revision"},
 		{"unknown write at a revision that was met before",
 			contract().add(1, on("k2", nothing(9))).add(2, lost(put("v8", 0))).add(3, get("v8", 9, 10)),
-			verdict.RevisionBackwards, []int32{0, 1, 2}, "get k1 by client 3 returned v8 (revision 9) at revision " +
-				"10, but client 2's put of v8, which wrote it, was asked for only after get k2 by client 1 found nothing at revision 9"},
+			verdict.RevisionBackwards, []int32{0, 1, 2}, "get k1 by client 3 returned v8 (revision 9) at revision 10, " +
+				"but client 2's put of v8, which wrote it, began only after get k2 by client 1 found nothing at " +
+				"revision 9"},
 		{"unknown write after its revision",
 			contract().add(1, on("k2", put("v7", 9))).add(2, lost(put("v8", 0))).add(3, get("v8", 8, 10)),
-			verdict.RevisionBackwards, []int32{0, 1, 2}, "get k1 by client 3 returned v8 (revision 8) at revision " +
-				"10, but client 2's put of v8, which wrote it, was asked for only after put v7 on k2 by client 1 succeeded at revision 9"},
+			verdict.RevisionBackwards, []int32{0, 1, 2}, "get k1 by client 3 returned v8 (revision 8) at revision 10, " +
+				"but client 2's put of v8, which wrote it, began only after put v7 on k2 by client 1 succeeded at" +
+				" revision 9"},
 		{"value of another write", contract().add(1, put("v7", 9)).add(2, put("v8", 10)).add(3, get("v7", 10, 10)),
 			verdict.RevisionMismatch, []int32{1, 2}, "get k1 by client 3 returned v7 (revision 10) at revision 10, " +
-				"but revision 10 is that of client 2's put v8 on k1"},
+				"but revision 10 belongs to client 2's put v8 on k1"},
 		{"write of another key", contract().add(1, on("k2", put("v7", 9))).add(3, get("v7", 9, 10)),
 			verdict.RevisionMismatch, []int32{0, 1}, "get k1 by client 3 returned v7 (revision 9) at revision 10, " +
-				"but revision 9 is that of client 1's put v7 on k2"},
+				"but revision 9 belongs to client 1's put v7 on k2"},
 		{"newer than itself", contract().add(1, put("v7", 9)).add(3, get("v7", 9, 8)).at(12, 20),
 			verdict.RevisionMismatch, []int32{1}, "get k1 by client 3 returned v7 (revision 9) at revision 8, " +
-				"so it saw a write that is newer than the store was"},
+				"but a key's revision can't be newer than the store's"},
 		{"absent with a revision", contract().add(3, func() history.Operation {
 			o := nothing(9)
 			o.KeyRevision = 4
 			return o
 		}()), verdict.RevisionMismatch, []int32{0},
-			"get k1 by client 3 found nothing at revision 9, and yet named revision 4 of the key"},
+			"get k1 by client 3 found nothing at revision 9, " +
+				"but also reported that the key has revision 4"},
 		{"failed though it held", contract().add(1, put("v7", 9)).add(3, failed(when(put("v8", 10), ifRevision(9)), 9)),
-			verdict.RevisionMismatch, []int32{1}, "put v8 if at revision 9 on k1 by client 3 failed meeting revision " +
-				"9 at revision 10, which is what it asked for"},
+			verdict.RevisionMismatch, []int32{1}, "put v8 if at revision 9 on k1 by client 3 failed and found revision 9 at revision 10, although " +
+				"that satisfies its condition"},
 		{"held on its future", contract().add(3, when(put("v8", 10), ifRevision(12))),
-			verdict.RevisionMismatch, []int32{0}, "put v8 if at revision 12 on k1 by client 3 succeeded at revision " +
-				"10, so it met a revision that was not older than its own"},
+			verdict.RevisionMismatch, []int32{0}, "put v8 if at revision 12 on k1 by client 3 succeeded at revision 10, " +
+				"but the revision in its condition did not exist yet"},
 		{"phantom", contract().add(1, put("v7", 9)).add(3, get("ghost", 5, 10)), verdict.Phantom, []int32{1},
 			"get k1 by client 3 returned ghost (revision 5) at revision 10, but no client wrote ghost at revision 5"},
 		{"two revisions of one unknown write",
 			contract().add(1, lost(put("v7", 0))).add(3, get("v7", 9, 9)).add(4, get("v7", 11, 11)), verdict.Phantom,
-			[]int32{0, 1, 2}, "get k1 by client 4 returned v7 (revision 11) at revision 11, " +
-				"and client 3 knew v7 under revision 9, but of its writes with an unknown outcome (1) too few can " +
-				"have had these revisions"},
+			[]int32{0, 1, 2}, "get k1 by client 4 returned v7 (revision 11) at revision 11, and client 3 saw v7 with revision " +
+				"9, " +
+				"but too few writes of that value (1 of unknown outcome) can have had these revisions"},
 		{"refused", contract().add(1, history.Operation{
 			Kind: history.Put, Value: history.Of("v7"), Outcome: history.Refused,
 		}).add(3, get("v7", 5, 10)), verdict.RefusedRead, []int32{0, 1},
-			"get k1 by client 3 returned v7 (revision 5) at revision 10, which only client 1's put of v7 wrote, and that was refused"},
+			"get k1 by client 3 returned v7 (revision 5) at revision 10, " +
+				"but that value comes only from client 1's put of v7, which was refused"},
 		{"future", contract().add(3, get("v7", 9, 9)).add(1, put("v7", 9)), verdict.FutureRead, []int32{0, 1},
-			"get k1 by client 3 returned v7 (revision 9) at revision 9 before client 1 asked for the put that wrote it"},
+			"get k1 by client 3 returned v7 (revision 9) at revision 9 before client 1 began the put that " +
+				"wrote it"},
 		{"stale read of the future", contract().add(3, asStale(get("v7", 9, 9))).add(1, put("v7", 9)),
-			verdict.StaleReadImpossible, []int32{0, 1}, "stale get k1 by client 3 returned v7 (revision 9) at " +
-				"revision 9 before client 1 asked for the put that wrote it"},
+			verdict.StaleReadImpossible, []int32{0, 1}, "stale get k1 by client 3 returned v7 (revision 9) at revision 9 before client 1 began the put " +
+				"that wrote it"},
 		{"stale read of what was gone", contract().add(1, put("v7", 9)).add(1, put("v8", 10)).add(3,
 			asStale(get("v7", 9, 11))), verdict.StaleReadImpossible, []int32{1, 2},
 			"stale get k1 by client 3 returned v7 (revision 9) at revision 11, " +
-				"which client 1's put of v8 (revision 10) had overwritten before client 3 asked"},
+				"but client 1's put of v8 (revision 10) had already overwritten that value"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			require.True(t, slices.IsSortedFunc(c.b.h.Operations, func(a, b history.Operation) int {
