@@ -472,8 +472,8 @@ func TestTransactionsMakeOnePartition(t *testing.T) {
 		require.Equal(t, c.by, result.Keys[0].Tier, c.name)
 		if c.name == "another revision" {
 			require.Contains(t, result.Keys[0].Contradiction.Sentence,
-				"no order explains that get a by client 2", c.name)
-			require.Equal(t, []int32{0, 1}, result.Keys[0].Contradiction.Operations)
+				"could not get past client 2's get a", c.name)
+			require.Equal(t, []int32{1}, result.Keys[0].Contradiction.Operations)
 		}
 	}
 }

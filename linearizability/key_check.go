@@ -167,7 +167,7 @@ func (k *keyCheck) tryZones() bool {
 	case found.Linearizable:
 		k.accept(verdict.Zones, found.Order)
 	default:
-		k.reject(verdict.Zones, found.Conflict)
+		k.reject(verdict.Zones, found.Conflict, -1)
 	}
 	return true
 }
@@ -181,7 +181,7 @@ func (k *keyCheck) trySearch() bool {
 	case verdict.Linearizable:
 		k.accept(verdict.Search, found.Order)
 	case verdict.Violation:
-		if k.reject(verdict.Search, nil) {
+		if k.reject(verdict.Search, nil, found.Stuck) {
 			k.recordPartialOrders(found.Partial)
 		}
 	default:
@@ -295,16 +295,16 @@ func (k *keyCheck) assumesRevision(order []int32) bool {
 }
 
 // reject records a violation that the checking algorithm `tier` found, and explains it, starting
-// from the contradicting operations in `conflict`, if any. If model.Prepare had to guess which
-// write created some revision, the lack of a linearization proves nothing: reject then leaves the
-// key undecided and returns false.
-func (k *keyCheck) reject(tier verdict.Tier, conflict []int32) bool {
+// from conflict and stuck (see explain.KeyNear). If model.Prepare had to guess which write created
+// some revision, the lack of a linearization proves nothing: reject then leaves the key undecided
+// and returns false.
+func (k *keyCheck) reject(tier verdict.Tier, conflict []int32, stuck int32) bool {
 	if k.p.Guess != "" {
 		k.delegate(k.p.Guess)
 		return false
 	}
 	k.result.Verdict, k.result.Tier = verdict.Violation, tier
-	why := explain.Key(k.h, k.spec, k.p, conflict)
+	why := explain.KeyNear(k.h, k.spec, k.p, conflict, stuck)
 	k.result.Contradiction = &why
 	return true
 }

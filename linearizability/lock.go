@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstepdb/lockstep/linearizability/explain"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/model"
 	"github.com/lockstepdb/lockstep/linearizability/search"
@@ -36,7 +37,7 @@ func (k *keyCheck) checkLock(part history.Partition) error {
 		k.accept(verdict.Search, found.Order)
 	case verdict.Violation:
 		k.result.Verdict, k.result.Tier = verdict.Violation, verdict.Search
-		k.result.Contradiction = k.explainLock()
+		k.result.Contradiction = k.explainLock(found.Stuck)
 	default:
 		k.result.Reason, k.exhausted = k.undecidedReason(found, false), true
 	}
@@ -45,8 +46,9 @@ func (k *keyCheck) checkLock(part history.Partition) error {
 
 // explainLock explains a violation on a lock. By bisection it finds the shortest prefix of the
 // history that is not linearizable. It then describes how the last result of that prefix conflicts
-// with a linearization of the earlier results.
-func (k *keyCheck) explainLock() *verdict.Contradiction {
+// with a linearization of the earlier results. If the budget ends first, it only names stuck, the
+// operation that the search of the complete history could not get past.
+func (k *keyCheck) explainLock(stuck int32) *verdict.Contradiction {
 	var returns []int32 // operations of known outcome, by time of return
 	for i := range k.p.Ops {
 		if k.p.Ops[i].Outcome != history.Unknown {
@@ -60,19 +62,22 @@ func (k *keyCheck) explainLock() *verdict.Contradiction {
 	low, high := 0, len(returns) // the first low results are linearizable, the first high are not
 	for high-low > 1 {
 		middle := (low + high) / 2
-		if found, ok := k.linearizePrefix(returns[:middle]); ok {
-			low, order = middle, found
-		} else {
+		switch found := k.linearizePrefix(returns[:middle]); found.Verdict {
+		case verdict.Linearizable:
+			low, order = middle, found.Order
+		case verdict.Violation:
 			high = middle
+		default:
+			return new(explain.Stuck(k.h, k.p.Index, k.p.Index[stuck]))
 		}
 	}
 	return k.describeLockConflict(returns[low], order)
 }
 
 // linearizePrefix searches for a linearization of the history up to the return of the last
-// operation in returned. Operations that are pending at that time count as unknown. It also returns
-// false if the search exceeds its budget.
-func (k *keyCheck) linearizePrefix(returned []int32) ([]int32, bool) {
+// operation in returned. Operations that are pending at that time count as unknown. The order in
+// the result has indices into k.p.Ops.
+func (k *keyCheck) linearizePrefix(returned []int32) search.Result {
 	now := k.p.Ops[returned[len(returned)-1]].Return
 	ops, index := make([]model.Op, 0, len(k.p.Ops)), make([]int32, 0, len(k.p.Ops))
 	known := make([]bool, len(k.p.Ops))
@@ -95,7 +100,7 @@ func (k *keyCheck) linearizePrefix(returned []int32) ([]int32, bool) {
 	for at, i := range found.Order {
 		found.Order[at] = index[i]
 	}
-	return found.Order, found.Verdict == verdict.Linearizable
+	return found
 }
 
 // describeLockConflict describes why operation x is illegal, given a linearization of everything
@@ -129,7 +134,7 @@ func (k *keyCheck) describeLockConflict(x int32, order []int32) *verdict.Contrad
 		name = "the lock"
 	}
 	who := k.h.ClientName(o.Client)
-	why := &verdict.Contradiction{Kind: verdict.Unorderable}
+	why := &verdict.Contradiction{}
 	other := int32(-1)
 	switch {
 	case o.Kind == history.Release:
@@ -147,7 +152,7 @@ func (k *keyCheck) describeLockConflict(x int32, order []int32) *verdict.Contrad
 		why.Kind, why.Sentence = verdict.TwoHolders,
 			fmt.Sprintf("%s acquired %s while %s held it", who, name, k.clientName(other))
 	default:
-		why.Sentence = fmt.Sprintf("no order explains that %s acquired %s", who, name)
+		return new(explain.Stuck(k.h, k.p.Index, k.p.Index[x]))
 	}
 	why.Operations = []int32{k.p.Index[x]}
 	if other >= 0 {

@@ -163,3 +163,25 @@ func TestManyLocksOfUnknownOutcome(t *testing.T) {
 		require.NotEqual(t, verdict.Undecided, got.Verdict)
 	}
 }
+
+// A prefix can cost more steps than the complete history, since its pending operations are unknown.
+// If the budget ends there, the checker must not blame an operation.
+func TestLockWhoseExplanationExceedsTheBudget(t *testing.T) {
+	h := &history.History{}
+	add := func(kind history.Kind, client int32, invoke, ret int64) {
+		h.Operations = append(h.Operations, history.Operation{Key: "lock", Kind: kind, Client: client,
+			Value: history.ProcessOwner(client), Outcome: history.Done, Invoke: invoke, Return: ret})
+	}
+	add(history.Acquire, 0, 0, 1)
+	add(history.Release, 0, 2, 3)
+	for client := range int32(4) {
+		add(history.Acquire, client+1, 4, 100)
+		h.Operations[len(h.Operations)-1].Revision = uint64(client + 1)
+	}
+	h.Operations[0].Revision = 10 // rules out those acquires, as long as their fences are known
+	add(history.Release, 9, 5, 6)
+	o := linearizability.Options{Tiers: []verdict.Tier{verdict.Search}}
+	o.Steps = linearizability.Check(t.Context(), h, o).Keys[0].Steps
+	why := linearizability.Check(t.Context(), h, o).Keys[0].Contradiction
+	require.Equal(t, &verdict.Stuck{Operation: 6, Concurrent: 4}, why.Stuck, why.Sentence)
+}

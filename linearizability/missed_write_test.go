@@ -22,6 +22,7 @@ func TestSentencesOfTransactions(t *testing.T) {
 		return transaction(client, history.Step{Kind: history.Get, Key: "a", End: "b"}, result, revision, invoke, back)
 	}
 	p, q := history.Pair{Key: "ab", Value: "p", Revision: 2}, history.Pair{Key: "ab", Value: "q", Revision: 4}
+	const noProof = ", but that is not a proof that this operation is the wrong one"
 	for _, c := range []struct {
 		name string
 		ops  []history.Operation
@@ -63,17 +64,20 @@ func TestSentencesOfTransactions(t *testing.T) {
 				put(1, "ab", "p", 2, 0, 10), put(2, "x", "1", 3, 10, 40), put(2, "ab", "q", 4, 40, 50),
 				read(1, 3, 50, 60, q),
 			},
-			"no order explains that range a* by client 1 (revision 3) returned ab=q at revision 4: " +
-				"3 of the 4 operations can be ordered, put ab=q by client 2 last, and then it does not fit",
+			"the search for a valid order could not get past client 1's range a* " +
+				"(result: ab=q at revision 4; store revision 3)" + noProof,
 			verdict.Unorderable, []int32{2, 3}},
 		{"first", []history.Operation{read(1, 7, 0, 10)},
-			"no order explains that range a* by client 1 (revision 7) returned no keys: " +
-				"it does not even fit as the first of all operations", verdict.Unorderable, []int32{0}},
+			"the search for a valid order could not get past client 1's range a* " +
+				"(result: no keys; store revision 7)" + noProof, verdict.Unorderable, []int32{0}},
 	} {
 		h := &history.History{Operations: c.ops, Origin: history.Origin{Revisions: history.Hints}}
 		result := linearizability.Check(context.Background(), h, linearizability.Options{})
 		require.Equal(t, verdict.Violation, result.Verdict, c.name)
-		require.Equal(t, verdict.Contradiction{Kind: c.kind, Operations: c.set, Sentence: c.want},
-			*result.Keys[0].Contradiction, c.name)
+		want := verdict.Contradiction{Kind: c.kind, Operations: c.set, Sentence: c.want}
+		if c.kind == verdict.Unorderable {
+			want.Stuck = &verdict.Stuck{Operation: int32(len(c.ops) - 1), Concurrent: len(c.set) - 1}
+		}
+		require.Equal(t, want, *result.Keys[0].Contradiction, c.name)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/lockstepdb/lockstep/linearizability/explain"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/internal/plain"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
@@ -64,7 +65,7 @@ func (k *keyCheck) consultPorcupine(part history.Partition) {
 			Key: r.Key, Verdict: second, Tier: verdict.Porcupine, Porcupine: verdict.Alone, Steps: found.Steps,
 		}
 		if second == verdict.Violation {
-			r.Contradiction = k.explainRejection(found.Stuck)
+			r.Contradiction = new(explain.Stuck(k.h, part.Operations, found.Stuck))
 		} else if k.o.Certificates {
 			r.Order = found.Order
 		}
@@ -125,16 +126,6 @@ func (k *keyCheck) exceedsPlainModel(part history.Partition) bool {
 	return !k.multiKey && slices.ContainsFunc(part.Operations, func(i int32) bool {
 		return plain.LacksEtcdRules(&k.h.Operations[i])
 	})
-}
-
-// explainRejection names the operation at which porcupine's longest order ended.
-func (k *keyCheck) explainRejection(stuck int32) *verdict.Contradiction {
-	o := &k.h.Operations[stuck]
-	return &verdict.Contradiction{
-		Kind: verdict.Unorderable, Operations: []int32{stuck},
-		Sentence: fmt.Sprintf("no order explains all results; the longest valid order can't continue with "+
-			"%s by %s, with the result %s", o.KeyedCall(), k.h.ClientName(o.Client), o.Result()),
-	}
 }
 
 // confirmations is sorted from the strongest to the weakest.

@@ -476,12 +476,21 @@ func (k *explainer) allBefore(set []int32, i int32) bool {
 	return !slices.ContainsFunc(set, func(a int32) bool { return !k.precedes(a, i) })
 }
 
-// explainUnreduced returns the contradiction for a key in which no minimal contradictory set was
-// found within stepsMax. It lists the operations in conflict or, if that is empty, all operations
-// of the key.
-func (k *explainer) explainUnreduced(conflict []int32) verdict.Contradiction {
-	if len(conflict) > 0 {
+// explainUnreduced returns the contradiction for a key in which no small minimal set was found
+// within stepsMax. conflict is the best contradictory set that is known, sorted, or empty. For
+// stuck, see KeyNear. With neither, the contradiction lists all operations.
+func (k *explainer) explainUnreduced(conflict []int32, stuck int32) verdict.Contradiction {
+	if len(conflict) > 0 && len(conflict) <= reducedOperationsMax {
 		return *k.explainUnorderable(conflict)
+	}
+	if stuck != none {
+		return Stuck(k.h, k.index, k.index[stuck])
+	}
+	// The result that returned last is the one that completes the conflict.
+	for _, i := range slices.Backward(k.returnedBeforeCut()) {
+		if _, found := slices.BinarySearch(conflict, i); found {
+			return Stuck(k.h, k.index, k.index[i])
+		}
 	}
 	sentence := fmt.Sprintf(
 		"no order explains the results of all %d operations, and no smaller set was found within the bound of %d steps",

@@ -71,11 +71,19 @@ import (
 // omits.
 //
 // The work is bounded by stepsMax and does not depend on the clock. At the bound, Key returns the
-// smallest set found so far. If the key is in fact linearizable, Key returns an Unorderable
-// contradiction that says that no set was found. If spec has a revision contract, Key prefers a
-// contradiction that holds without the contract, because it convinces a reader who does not know
-// the contract.
+// smallest set found so far or, if that is large, the result of [Stuck]. If the key is in fact
+// linearizable, Key returns an Unorderable contradiction that says that no set was found. If spec
+// has a revision contract, Key prefers a contradiction that holds without the contract, because it
+// convinces a reader who does not know the contract.
 func Key(h *history.History, spec model.Key, p model.Prepared, conflict []int32) verdict.Contradiction {
+	return KeyNear(h, spec, p, conflict, none)
+}
+
+// KeyNear is [Key] with a place to look if all else fails: stuck is the index in p.Ops of the
+// operation that the caller's search could not get past, or -1.
+func KeyNear(
+	h *history.History, spec model.Key, p model.Prepared, conflict []int32, stuck int32,
+) verdict.Contradiction {
 	conflict = validIndices(conflict, len(p.Ops))
 	plain := spec
 	plain.Contract = false
@@ -85,8 +93,15 @@ func Key(h *history.History, spec model.Key, p model.Prepared, conflict []int32)
 		k = newExplainer(h, spec, p)
 		set, ok = k.findMinimalSet(conflict)
 	}
+	if !ok && stuck != none {
+		set = []int32{stuck}
+		ok = k.isContradictory(set)
+	}
 	if !ok {
-		return k.explainUnreduced(conflict)
+		return k.explainUnreduced(conflict, stuck)
+	}
+	if len(set) > reducedOperationsMax {
+		return k.explainUnreduced(set, stuck)
 	}
 	return k.classifyUnambiguously(set)
 }

@@ -85,7 +85,7 @@ func TestLongKeyExplainsSmall(t *testing.T) {
 	}
 }
 
-// When nothing can be found within the bounds, the answer says so and holds all operations.
+// When nothing can be found within the bounds, the answer says so.
 func TestBoundIsMet(t *testing.T) {
 	h := &history.History{}
 	for i := range 70 { // more pending operations than a sweep supports
@@ -101,10 +101,16 @@ func TestBoundIsMet(t *testing.T) {
 
 	k.steps = 0
 	require.False(t, k.isContradictory([]int32{0}))
-	c := k.explainUnreduced(nil)
+	c := k.explainUnreduced(nil, none)
 	require.Equal(t, verdict.Unorderable, c.Kind)
 	require.Len(t, c.Operations, 70)
 	require.Contains(t, c.Sentence, "70 operations")
+
+	require.EqualValues(t, 7, k.explainUnreduced(nil, 7).Stuck.Operation)
+	require.Nil(t, k.explainUnreduced(allIndices(5), 7).Stuck, "a small conflict is a proof")
+	c = k.explainUnreduced(allIndices(40), none)
+	require.Equal(t, &verdict.Stuck{Operation: 39, Concurrent: 69}, c.Stuck)
+	require.Len(t, c.Operations, 1+concurrentOperationsMax)
 }
 
 // The conflict from a tier is the starting point even if it omits the writers, and a wrong conflict

@@ -105,6 +105,7 @@ type contradictionReport struct {
 	Kind       verdict.Kind      `json:"kind"`
 	Sentence   string            `json:"sentence"`
 	Operations []operationReport `json:"operations"`
+	Stuck      *verdict.Stuck    `json:"stuck,omitempty"`
 }
 
 // operationReport is an operation with the field names of docs/format/history.md, plus its index
@@ -176,7 +177,7 @@ func keyOf(h *history.History, k *verdict.KeyResult) keyReport {
 }
 
 func contradictionOf(h *history.History, x *verdict.Contradiction) contradictionReport {
-	r := contradictionReport{Kind: x.Kind, Sentence: x.Sentence, Operations: []operationReport{}}
+	r := contradictionReport{Kind: x.Kind, Sentence: x.Sentence, Operations: []operationReport{}, Stuck: x.Stuck}
 	for _, i := range x.Operations {
 		r.Operations = append(r.Operations, operationOf(h, i))
 	}

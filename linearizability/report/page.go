@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"html/template"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -60,6 +61,7 @@ type card struct {
 	Group     bool // Key is a label for all keys that transactions tie together
 	Kind      string
 	Sentence  string
+	Caption   string // says what the rows are, if they are no counterexample
 	Rows      []row
 	Revisions bool // some row has a revision
 	Lines     bool // some row has a line number
@@ -69,7 +71,7 @@ type card struct {
 
 // row is one operation in the table of a violation.
 type row struct {
-	Badge                     int
+	Badge                     int // 0: none
 	Index                     int32
 	Client, Key, Call, Result string
 	Invoke, Return, Line      string
@@ -356,7 +358,7 @@ func cardOf(c Checked, number int, v violation, start int64, left int) card {
 	groups := groupLabelsOf(c.History)
 	x := card{
 		Number: number, Kind: strings.ReplaceAll(string(v.x.Kind), "-", " "), Sentence: asSentence(v.x.Sentence),
-		Whole: v.key == nil,
+		Whole: v.key == nil, Caption: v.x.Caption(),
 	}
 	if v.key != nil {
 		x.Key = groups.displayName(v.key.Key, textBytesMax)
@@ -369,7 +371,8 @@ func cardOf(c Checked, number int, v violation, start int64, left int) card {
 	times := timeFormatFor(start, c.History.Origin.Untimed, ops)
 	for n, o := range ops {
 		r := row{
-			Badge: n + 1, Index: v.x.Operations[n], Client: human.Clean(c.History.ClientName(o.Client)),
+			Badge: slices.Index(focusOf(v.x), v.x.Operations[n]) + 1,
+			Index: v.x.Operations[n], Client: human.Clean(c.History.ClientName(o.Client)),
 			Key: groups.displayName(o.Key, 40), Call: human.Clean(c.History.Call(o)), Result: human.Clean(o.Result()),
 			Invoke: times.text(o.Invoke), Return: times.text(o.Return), Revision: revisionText(o),
 		}

@@ -181,7 +181,7 @@ func explainKeyVerdict(k *verdict.KeyResult) string {
 func (r *pageDataBuilder) addCard(v violation, w window) {
 	x := cardRecord{
 		Key: -1, From: since(w.From, r.start), To: since(w.To, r.start), Operations: w.Operations,
-		Focus: len(v.x.Operations), Left: w.Left,
+		Focus: len(focusOf(v.x)), Left: w.Left,
 	}
 	if v.key != nil {
 		x.Key = r.internKey(v.key.Key)

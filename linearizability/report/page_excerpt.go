@@ -64,16 +64,30 @@ func (w *window) widen(from, to, margin int64) {
 // overlaps reports whether an operation may have been pending between the times w.From and w.To.
 func (w *window) overlaps(o *history.Operation) bool { return o.Invoke <= w.To && o.Return >= w.From }
 
+// focusOf returns the operations of a contradiction that the page highlights and numbers.
+func focusOf(x *verdict.Contradiction) []int32 {
+	if x.Stuck != nil {
+		return []int32{x.Stuck.Operation}
+	}
+	return x.Operations
+}
+
 // windowAround chooses what to draw around a contradiction: the nearest operations on the same
-// keys, from a limited number of clients.
+// keys, from a limited number of clients. Around an operation at which the search was stuck, it
+// chooses only those that the contradiction lists.
 func windowAround(h *history.History, byKey map[string][]int32, x *verdict.Contradiction) window {
-	w := window{Operations: slices.Clone(x.Operations)}
+	w := window{Operations: slices.Clone(focusOf(x))}
 	if len(x.Operations) == 0 {
 		return w
 	}
-	from, to := span(h, x.Operations)
+	from, to := span(h, w.Operations)
 	length := since(to, from)
-	w.widen(from, to, int64(float64(length)*marginMax))
+	w.widen(from, to, max(1, int64(float64(length)*marginMax)))
+	if x.Stuck != nil {
+		others := slices.DeleteFunc(slices.Clone(x.Operations), func(i int32) bool { return i == x.Stuck.Operation })
+		w.Operations = append(w.Operations, others...)
+		return w
+	}
 	near := neighbours(h, byKey, x, w)
 	margin := max(1, int64(float64(length)*marginMin))
 	if len(near) > 0 {

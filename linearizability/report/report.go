@@ -65,7 +65,7 @@ func (c Checked) validate() error {
 		k := &c.Result.Keys[i]
 		lists := append([][]int32{k.Order}, k.Partial...)
 		if k.Contradiction != nil {
-			lists = append(lists, k.Contradiction.Operations)
+			lists = append(lists, k.Contradiction.Operations, focusOf(k.Contradiction))
 		}
 		if err := c.validateIndices("key "+history.Text(k.Key), lists...); err != nil {
 			return err

@@ -58,7 +58,7 @@ func CheckLock(ops []model.Op, budget Budget) Result {
 			panic(fmt.Sprintf("search accepted an order of %d operations on a lock that is none: %v", len(ops), err))
 		}
 	case m.end == Finished:
-		result.Verdict = verdict.Violation
+		result.Verdict, result.Stuck = verdict.Violation, m.stuckOperation()
 	}
 	return result
 }

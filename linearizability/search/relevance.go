@@ -159,10 +159,10 @@ func (d *observers) canObserve(op *model.Op) bool {
 	return ok && op.Invoke <= until
 }
 
-// readsUnwrittenValue reports whether an operation observed a value that no write can have written
-// before it returned. The search would find this violation only after trying every order of the
-// earlier operations.
-func readsUnwrittenValue(spec model.Key, ops []model.Op) bool {
+// findUnwrittenRead returns the first operation that observed a value that no write can have
+// written before it returned, or -1. The search would find this violation only after trying every
+// order of the earlier operations.
+func findUnwrittenRead(spec model.Key, ops []model.Op) int32 {
 	earliest := map[history.Value]int64{spec.Initial: never}
 	leave := func(v history.Value, from int64) {
 		if at, ok := earliest[v]; !ok || from < at {
@@ -173,7 +173,7 @@ func readsUnwrittenValue(spec model.Key, ops []model.Op) bool {
 		op := &ops[i]
 		switch {
 		case op.Kind == history.Append:
-			return false // a value may be composed of several writes
+			return -1 // a value may be composed of several writes
 		case !op.Writes():
 		case op.Kind == history.Put:
 			leave(op.Value, op.Invoke)
@@ -187,10 +187,10 @@ func readsUnwrittenValue(spec model.Key, ops []model.Op) bool {
 			continue
 		}
 		if at, ok := earliest[v]; !ok || at > ops[i].Return {
-			return true
+			return int32(i)
 		}
 	}
-	return false
+	return -1
 }
 
 // valueBefore returns the value that the key held directly before op, if op's result reports it.

@@ -81,14 +81,17 @@ type Result struct {
 	// Partial holds the longest partial linearizations, as indices into ops, if the verdict is
 	// Violation and the caller asked for them. It has at most partialsMax, the longest first.
 	Partial [][]int32
+	// Stuck is the index in ops of the operation that the search could not get past, if the verdict
+	// is Violation.
+	Stuck int32
 }
 
 // Check decides whether the operations on one key are linearizable. ops must come from
 // model.Prepare, and are not modified. If `orders` is set, the result of a violation that the
 // search found includes the longest partial linearizations (Partial).
 func Check(spec model.Key, ops []model.Op, budget Budget, orders bool) Result {
-	if readsUnwrittenValue(spec, ops) {
-		return Result{Verdict: verdict.Violation}
+	if i := findUnwrittenRead(spec, ops); i >= 0 {
+		return Result{Verdict: verdict.Violation, Stuck: i}
 	}
 	kept := relevantOperations(ops)
 	kept, reads := splitRedundantReads(spec, ops, kept)
@@ -127,7 +130,7 @@ func run[S any](m *searcher[S], reads []attachedRead, orders bool) Result {
 		}
 		result.Order = order
 	case m.end == Finished:
-		result.Verdict = verdict.Violation
+		result.Verdict, result.Stuck = verdict.Violation, m.stuckOperation()
 		if orders {
 			result.Partial = longestPartialOrders(m, reads)
 		}

@@ -92,6 +92,9 @@ type searcher[S any] struct {
 	bytes       int64      // memory used by the cached configurations
 	holdsMemory bool       // the search has acquired budget.Memory
 	deepest     *config[S] // the first of the longest partial linearizations so far
+	// furthest is the latest return event at which the search had to backtrack: some order has all
+	// operations that returned earlier, but none so far has this one too.
+	furthest int32
 	// chunk holds search configurations that are allocated in bulk and not yet used. newConfig
 	// takes the first.
 	chunk []config[S]
@@ -155,6 +158,7 @@ func (m *searcher[S]) run(stuck func(*config[S])) *config[S] {
 			at, e = next, m.timeline.nextCandidate(knownRing)
 			continue
 		}
+		m.furthest = max(m.furthest, m.timeline[returnRing].next)
 		if stuck != nil {
 			stuck(at)
 		}
@@ -167,6 +171,9 @@ func (m *searcher[S]) run(stuck func(*config[S])) *config[S] {
 	}
 	return at
 }
+
+// stuckOperation returns the index in ops of the operation that a failed search could not get past.
+func (m *searcher[S]) stuckOperation() int32 { return m.calls[m.timeline[m.furthest].call].index }
 
 // setOf returns the set of linearized operations in which c has its bit: there is one for known
 // outcomes, and one for unknown outcomes.

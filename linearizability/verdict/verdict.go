@@ -148,6 +148,30 @@ type Contradiction struct {
 	Operations []int32 `json:"operations"`
 	// Sentence explains the contradiction in one sentence that names clients and values.
 	Sentence string `json:"sentence"`
+	// Stuck is set if no small set was found. Operations is then no counterexample: it holds
+	// Stuck.Operation and a bounded number of the operations that are concurrent with it.
+	Stuck *Stuck `json:"stuck,omitempty"`
+}
+
+// Stuck names the operation that the search for a linearization could not get past. The wrong
+// result may be that of another operation.
+type Stuck struct {
+	// Operation is an index into History.Operations.
+	Operation int32 `json:"index"`
+	// Concurrent counts the checked operations of its key that are concurrent with it.
+	Concurrent int `json:"concurrent"`
+}
+
+// Caption returns sentences that say what Operations holds if Stuck is set, and otherwise "".
+func (c *Contradiction) Caption() string {
+	if c.Stuck == nil {
+		return ""
+	}
+	const unreduced = "No valid order exists, but no small counterexample was found. "
+	if c.Stuck.Concurrent == 0 {
+		return unreduced + "The operation is concurrent with no other."
+	}
+	return unreduced + fmt.Sprintf("Concurrent operations shown: %d of %d.", len(c.Operations)-1, c.Stuck.Concurrent)
 }
 
 // KeyResult is the verdict on one key.

@@ -158,11 +158,18 @@ func (s *settings) printKeys(h *history.History, r verdict.Result) {
 // printContradiction prints the explanation of a violation and the operations involved.
 func (s *settings) printContradiction(h *history.History, c *verdict.Contradiction) {
 	fmt.Fprintf(s.Out, "\n  %s: %s\n", c.Kind, c.Sentence)
+	if c.Stuck != nil {
+		fmt.Fprintf(s.Out, "  %s\n", c.Caption())
+	}
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	origin := report.StartTime(h)
 	for _, i := range c.Operations {
 		o := &h.Operations[i]
-		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\n",
+		marker := " "
+		if c.Stuck != nil && c.Stuck.Operation == i {
+			marker = ">"
+		}
+		fmt.Fprintf(t, "  %s %s\t%s\t%s\t%s\n", marker,
 			h.ClientName(o.Client), h.Call(o)+" → "+o.Result(), formatInterval(h, o, origin), formatLine(o))
 	}
 	t.Flush()
