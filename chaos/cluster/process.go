@@ -52,12 +52,14 @@ func pidOf(p virtual.Process) int {
 // awaitEnding waits until a process has exited, and returns how it did.
 func awaitEnding(p virtual.Process) Ending {
 	e := p.Wait()
-	reason := fmt.Sprintf("exited with code %d: %s", e.Code, e.LastLine[:min(len(e.LastLine), reasonBytesMax)])
+	reason := fmt.Sprintf("exited with code %d", e.Code)
 	switch {
 	case e.Err != nil:
 		reason = e.Err.Error()
 	case e.Signal != 0:
 		reason = "killed by signal " + e.Signal.String()
+	case e.LastLine != "":
+		reason += ": " + e.LastLine[:min(len(e.LastLine), reasonBytesMax)]
 	}
 	return Ending{Code: e.Code, Signal: e.Signal, Reason: reason}
 }

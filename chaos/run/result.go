@@ -84,6 +84,8 @@ type Result struct {
 	Failures  []string
 	Unchecked []string
 	Violation *Violation // of linearizability, or nil; Failures has its String
+	// StartupOutput has lines that quote the nodes that exited, if the cluster never served.
+	StartupOutput string
 }
 
 // Violation is the first contradiction in a history that is not linearizable.

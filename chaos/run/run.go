@@ -104,6 +104,7 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	r := &run{
 		o: o, result: &Result{Options: o, Began: time.Now()}, timeline: workload.NewTimeline(),
 		leakDetector: newLeakDetector(), disks: faults.NewDisks(o.Plan),
+		startup: startup{nodes: make([]startingNode, o.Plan.Nodes)},
 	}
 	r.result.Coordination = coordination.Skipped("the cluster did not serve")
 	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
@@ -156,6 +157,7 @@ type run struct {
 	load     *workload.Load
 	injector *faults.Injector
 	disks    *faults.Disks
+	startup  startup
 	monitors sync.WaitGroup
 	// leakDetector needs no lock: while sampleMetrics runs, no other goroutine uses it.
 	leakDetector *leakDetector
@@ -227,38 +229,13 @@ func (r *run) runCluster(ctx context.Context) (err error) {
 		r.setPhase("stopping")
 		err = errors.Join(err, r.cluster.Shut())
 	}()
-	form, cancel := context.WithTimeout(ctx, formTimeout)
-	defer cancel()
-	if err := r.cluster.Await(form, "the new cluster", r.cluster.AllReady); err != nil {
+	if err := r.awaitFormed(ctx); err != nil {
 		if ctx.Err() != nil {
 			return nil
 		}
-		return fmt.Errorf("%w; %s%s", err, r.firstFailure(), r.startupHint())
+		return err
 	}
 	return r.runWorkload(ctx)
-}
-
-// firstFailure returns the first recorded failure followed by "; ", or "" if there is none.
-func (r *run) firstFailure() string {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if len(r.result.Failures) == 0 {
-		return ""
-	}
-	return r.result.Failures[0] + "; "
-}
-
-// startupHint returns advice for a cluster that did not start serving.
-func (r *run) startupHint() string {
-	switch n := r.cluster.Unidentified(); {
-	case r.cluster.Foreign():
-		return "are these the addresses on which the nodes serve clients?"
-	case n > 0:
-		return fmt.Sprintf("%d connections between nodes came from processes that the harness did not start: "+
-			"the start command must exec the store; "+
-			"see also the nodes' logs in %s", n, r.o.Dir)
-	}
-	return "see the nodes' logs in " + r.o.Dir
 }
 
 // runWorkload runs the workload and the nemesis, and then the final reads and the leak check.
@@ -430,6 +407,7 @@ func (r *run) awaitRecovery(ctx context.Context, healed time.Duration) (time.Dur
 func (r *run) handleUnexpectedExit(c *cluster.Cluster, slot int, e cluster.Ending) {
 	r.fail("node %d ended by itself: %s", slot, e.Reason)
 	r.recorder.Note(nodeName(slot), "ended by itself: "+e.Reason)
+	r.startup.recordExit(slot, e.Reason, c.Log(slot))
 	time.Sleep(restartPause)
 	_ = c.StartNode(slot) // a failed start is reported as a failure to recover
 }

@@ -80,6 +80,10 @@ func (s *settings) runPlan(ctx context.Context, d driver.Driver, p *faults.Plan,
 	}
 	r, err := run.Run(ctx, o)
 	show.Clear()
+	if err != nil && r != nil && r.StartupOutput != "" {
+		fmt.Fprint(s.Errs, r.StartupOutput)
+		return exit.Wrap(exit.Failure, "", err) // which names dir already
+	}
 	if err != nil {
 		return exit.Wrap(exit.Failure, "see "+dir, err)
 	}
