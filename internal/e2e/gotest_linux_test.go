@@ -123,21 +123,47 @@ func TestSimTest(t *testing.T) {
 		assert.Equal(t, 200, slow.StandardRuns)
 		out, _ := m.sh(t, 1, search+"slow")
 		assert.Regexp(t, `(?s)cause: only a long stall.*failing_test.go:4\d.*Only an overloaded machine`, out)
-		out, _ = m.sh(t, 2, search+"s.ow")
-		assert.Regexp(t, "^NOT FOUND", out)
+		out, _ = m.sh(t, 0, search+"s.ow")
+		assert.Regexp(t, "(?s)^PASSED.*passed 200 runs on ordinary machines.*too slow", out)
+		m.sh(t, 1, regexp.MustCompile(`replay: (.*)`).FindStringSubmatch(out)[1])
+		out, _ = m.sh(t, 2, "lockstep sim test ./causes --run RaceOrStall --from 1 --seeds 100 --match other")
+		assert.Regexp(t, `^NOT FOUND.*\n.* of 100 runs on ordinary machines\n.*0 saves`, out)
 
 		race := m.results(t, 1, "lockstep sim test ./causes --run RaceOrStall --from 1 --match saves")["TestRaceOrStall"]
 		assert.Equal(t, gotest.Standard, race.Profile)
 		assert.Equal(t, "causes_test.go:31: 0 saves", race.Cause.Failure)
 		assert.False(t, race.Cause.LongStall)
+		assert.Nil(t, race.Cause.Choice)
 	})
 
 	t.Run("the calm machine", func(t *testing.T) {
 		tests := m.results(t, 1, "lockstep sim test ./causes --run 'Random|LongLoops' --from 0 --seeds 200")
-		assert.True(t, tests["TestRandomChoice"].Cause.Random || tests["TestRandomChoice"].FailsCalm)
+		assert.True(t, tests["TestRandomChoice"].Cause.Random)
 		assert.Zero(t, tests["TestRandomChoice"].Cause.Count)
 		assert.Regexp(t, `^\[causes_test.go:\d+]$`, delayedAt(tests["TestLostUpdateInLongLoops"].Cause), "a time slice")
 		m.sh(t, 0, "lockstep sim test ./causes --run OnCalmMachine --seed 0")
+	})
+
+	t.Run("a failure without delays is compared with a run that passes", func(t *testing.T) {
+		tests := m.results(t, 1, "lockstep sim test ./contrast --from 1 --seeds 200")
+		for name, want := range map[string]string{
+			"Clock": "clock 0", "SeededByClock": "clock 0", "Select": "select 37", "Map": "map 45", "LargeMap": "map 5[26]",
+			"SyncMap": "map 63", "Number": "number 68", "Secret": "number 69", "Timers": "timer 7[34]",
+		} {
+			choice := tests["Test"+name].Cause.Choice
+			require.NotNil(t, choice, name)
+			assert.Regexp(t, want, fmt.Sprintf("%s %d", choice.Source, choice.Place.Line), name)
+		}
+		for _, name := range []string{"TestDialBeforeListen", "TestDialLongBeforeListen"} {
+			passing := tests[name].Cause.Passing
+			require.NotNil(t, passing, name)
+			assert.Equal(t, passing.Hash, m.results(t, 0, passing.Replay)[name].Hash, name)
+		}
+		out, _ := m.sh(t, 1, tests["TestDialBeforeListen"].Replay)
+		assert.Regexp(t, `(?s)passes with 1 delay.*contrast_test.go:78 \(from contrast_test.go:81\).*passes: `, out)
+		for name, test := range tests {
+			assert.Equal(t, name == "TestMissingServer", test.Cause.Constant, name)
+		}
 	})
 
 	t.Run("each way to fail", func(t *testing.T) {
@@ -168,6 +194,10 @@ func TestSimTest(t *testing.T) {
 		assert.Regexp(t, `(?s)never continue \(chan send\).*leaks_test.go:18 .*2 goroutines have leaked`, out)
 		assert.Equal(t, 1, strings.Count(out, "leak: "), "equal stacks appear once")
 		assert.NotContains(t, out, "the simulation lacks")
+		out = tests["TestLeakInSubtests"].Output
+		assert.Regexp(t, `started by TestLeakInSubtests/first\n.*leaks_test.go:116\n`, out)
+		assert.Regexp(t, `started by TestLeakInSubtests/second\n.*leaks_test.go:117\n`, out)
+		assert.Equal(t, 2, strings.Count(out, "started by"))
 	})
 
 	t.Run("what is not simulated hides no failure", func(t *testing.T) {
@@ -212,7 +242,7 @@ func TestSimTest(t *testing.T) {
 			"Child": "child process", "Allocations": "memory", "DNS": "DNS",
 			"Descriptors": "/proc", "Signal": "signal", "UnixSocket": "Unix socket", "OtherHost": "192.0.2.1:80",
 			"FileTime": "modification time", "Output": "64 MiB", "Spin": "spins", "BlockingCall": "blocks",
-			"SocketFile": "into a file", "RetriedCall": "recvmsg", "Finalizer": "runs no finalizer",
+			"SocketFile": "into a file", "RetriedCall": "recvmsg", "Finalizer": "runs no finalizer", "Epoll": "epoll_ctl",
 		} {
 			assert.Equal(t, gotest.NotChecked, tests["Test"+name].Status, name)
 			assert.Contains(t, tests["Test"+name].Reason, reason)

@@ -46,11 +46,11 @@ func (b *Binary) classify(text string, exit process.ExitStatus, exceeded string)
 
 	switch {
 	case r.unsupported != "" && (!mayPass || len(r.failures) > 0):
-		r.Reason = r.unsupported
+		r.Reason, r.outputBefore = r.unsupported, output[:r.unsupportedAt]
 		if isAborted || r.exceeded {
 			r.Reason += ", and was ended early"
 		}
-		r.Reason += skipHint(output[:r.unsupportedAt])
+		r.Reason += skipHint(r.outputBefore)
 	case r.exceeded:
 		r.Ended = true
 		r.Reason = fmt.Sprintf("%s, and was ended at %v of virtual time", exceeded, r.simulated.Round(time.Millisecond))
@@ -122,7 +122,7 @@ func skipHint(output string) string {
 }
 
 // decide chooses the failure that counts, which depends on the search. A run that is not checked
-// has failed if its unsupported action can't be the reason, or if it has the text of Match.
+// has failed if its unsupported action can't be the reason.
 func (s *Search) decide(r *Run, runCalm func() (Run, error)) error {
 	if r.Status == Passed && !s.KeepOutput {
 		r.Output = ""
@@ -132,21 +132,15 @@ func (s *Search) decide(r *Run, runCalm func() (Run, error)) error {
 		r.failure = r.failures[max(0, slices.IndexFunc(r.failures, isMatch))]
 	}
 	if r.Status == NotChecked && len(r.failures) > 0 {
-		isRefusal := r.refused && strings.Contains(r.failure.message, syscall.ENOSYS.Error())
-		counts := r.failure.offset < r.unsupportedAt || (s.Match != "" && s.matches(*r) && !isRefusal)
-		// Zeros for statistics, for example, are harmless if the calm machine passes with them.
-		if !counts && !r.refused {
-			calm, err := runCalm()
-			if err != nil {
-				return err
-			}
-			counts = calm.exitCode == 0 && calm.unsupported == r.unsupported
+		counts, err := s.isOwnFailure(*r, runCalm)
+		if err != nil {
+			return err
 		}
 		if counts {
 			r.Status = Failed
 		}
 	}
-	if r.Status == Failed && !s.matches(*r) {
+	if r.Status == Failed && !s.matches(r.Output) {
 		r.Status = FailedOtherwise
 	}
 	if len(r.failures) == 0 || r.Status == Passed || r.Status == Skipped {
@@ -160,6 +154,33 @@ func (s *Search) decide(r *Run, runCalm func() (Run, error)) error {
 	return nil
 }
 
-func (s *Search) matches(r Run) bool {
-	return s.Match == "" || strings.Contains(singleSpaced(r.Output), singleSpaced(s.Match))
+// isOwnFailure reports whether there is evidence that the failure of an unchecked run does not
+// result from its unsupported action: the failure came first, or the calm machine took the same
+// action without that failure.
+func (s *Search) isOwnFailure(r Run, runCalm func() (Run, error)) (bool, error) {
+	isWanted := s.Match != "" && s.matches(r.Output)
+	matchesLater := isWanted && r.unsupported != "" && !s.matches(r.outputBefore)
+	if r.failure.offset < r.unsupportedAt && !matchesLater {
+		return true, nil
+	}
+	quotesRefusal := strings.Contains(r.failure.message, syscall.ENOSYS.Error())
+	if r.refused && (!isWanted || quotesRefusal) {
+		return false, nil
+	}
+	calm, err := runCalm()
+	if err != nil || calm.unsupported != r.unsupported || calm.refused != r.refused {
+		return false, err
+	}
+	if calm.passes() {
+		return true, nil
+	}
+	// Another subtest may fail in both runs. But the calm run proves nothing if it stopped earlier.
+	failsElsewhere := slices.ContainsFunc(calm.failures, func(f failure) bool { return !r.failsAt(f) })
+	mayHaveStopped := failsElsewhere || calm.exceeded || calm.exitCode == abortCode
+	hasFailure := s.matches(calm.Output) || slices.ContainsFunc(calm.failures, r.failure.resembles)
+	return isWanted && !mayHaveStopped && !hasFailure, nil
+}
+
+func (s *Search) matches(output string) bool {
+	return s.Match == "" || strings.Contains(singleSpaced(output), singleSpaced(s.Match))
 }

@@ -36,7 +36,7 @@ type Goroutine struct {
 	Origin string `json:"origin"` // its function, or "go at FILE:LINE"
 }
 
-// describeDelays describes the delays of a failing run. Of too many, it takes one for each place.
+// describeDelays describes the delays of a run. Of too many, it takes one for each place.
 func describeDelays(r Run) []Delay {
 	goroutines, delays := findGoroutines(r.events), []Delay{}
 	for i, e := range r.events {
@@ -55,10 +55,8 @@ func describeDelays(r Run) []Delay {
 // describeDelay follows the later events until the delay ends, or the test fails.
 func describeDelay(e event, later []event, f failure, goroutines map[int]Goroutine) Delay {
 	d := Delay{Goroutine: goroutines[e.goroutine], Kind: e.kind, Place: e.place(), Meanwhile: []Activity{}}
-	for _, caller := range e.stack[slices.IndexFunc(e.stack, frame.isOwn)+1:] {
-		if caller.isOwn() && e.kind != "start" {
-			d.Callers = append(d.Callers, caller.ownPlace())
-		}
+	if e.kind != "start" {
+		d.Callers = e.callers()
 	}
 	var during []event
 	for _, other := range later {
@@ -90,7 +88,11 @@ func (d *Delay) add(g Goroutine, e event) {
 		d.Meanwhile = slices.Delete(d.Meanwhile, i, i+1)
 	}
 	place := e.place()
-	if len(a.Places) == 0 || a.Places[len(a.Places)-1].String() != place.String() {
+	if callers := e.callers(); len(callers) > 0 {
+		place.Caller = callers[0].String()
+	}
+	last := len(a.Places) - 1
+	if last < 0 || a.Places[last].String() != place.String() || a.Places[last].Caller != place.Caller {
 		a.Places = append(a.Places, place)
 	}
 	a.Fails = e.kind == "fail"

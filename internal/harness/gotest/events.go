@@ -13,11 +13,14 @@ import (
 // simPrefix begins each line that the patched runtime prints.
 const simPrefix = "\nlockstep sim: "
 
-var typeArguments = regexp.MustCompile(`\[.*\]`)
+var (
+	typeArguments = regexp.MustCompile(`\[.*\]`)
+	majorVersion  = regexp.MustCompile(`/v[2-9]\.`) // as in math/rand/v2.N
+)
 
 // An event is a line of overlay's _added/runtime/sim_events.go.
 type event struct {
-	kind      string // step, fail, resume, or a Delay's Kind
+	kind      string // step, fail, resume, a Delay's Kind, or a redraw: select, timer or rand
 	goroutine int
 	time      time.Duration
 	creation  frame   // the go statement
@@ -34,7 +37,10 @@ type frame struct {
 func (f frame) isOwn() bool { return f.ownName != "" }
 
 // shortName returns a name such as "http.(*conn).serve".
-func (f frame) shortName() string { return strings.ReplaceAll(path.Base(f.function), "%2e", ".") }
+func (f frame) shortName() string {
+	name := majorVersion.ReplaceAllString(f.function, ".")
+	return strings.ReplaceAll(path.Base(name), "%2e", ".")
+}
 
 func (f frame) ownPlace() Place { return Place{File: f.ownName, Line: f.line, Own: true} }
 
@@ -45,6 +51,8 @@ type Place struct {
 	// Inside is the function of a library that the line calls or, in a library, is part of.
 	Inside string `json:"inside,omitempty"`
 	Own    bool   `json:"own"` // the line is in the user's module
+	// Caller is the FILE:LINE in the user's module that leads to a place of an Activity.
+	Caller string `json:"caller,omitempty"`
 }
 
 func (p Place) String() string { return fmt.Sprintf("%s:%d", p.File, p.Line) }
@@ -68,6 +76,16 @@ func (e event) place() Place {
 	return Place{File: path.Base(f.file), Line: f.line, Inside: f.shortName()}
 }
 
+// callers returns the lines of the user's module that lead to the event's place, innermost first.
+func (e event) callers() (places []Place) {
+	for _, f := range e.stack[slices.IndexFunc(e.stack, frame.isOwn)+1:] {
+		if f.isOwn() {
+			places = append(places, f.ownPlace())
+		}
+	}
+	return places
+}
+
 // isPrimitive reports whether a function is too general to show what a goroutine is doing.
 func isPrimitive(function string) bool {
 	return hasAnyPrefix(function, "sync.", "sync/", "time.", "context.", "syscall.", "internal/", "os.", "net.")
@@ -75,7 +93,8 @@ func isPrimitive(function string) bool {
 
 // isRuntime reports whether a function belongs to the runtime or to its patches.
 func isRuntime(function string) bool {
-	return hasAnyPrefix(function, "runtime.", "internal/sync.", "sync.runtime_", "sync.sim", "sync/atomic.sim")
+	return hasAnyPrefix(function, "runtime.", "internal/runtime/", "internal/sync.",
+		"sync.runtime_", "sync.sim", "sync/atomic.sim")
 }
 
 func hasAnyPrefix(text string, prefixes ...string) bool {

@@ -2,6 +2,7 @@ package gotest
 
 import (
 	"fmt"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -118,4 +119,51 @@ func TestAFailureIsFoundInTheOutput(t *testing.T) {
 	} {
 		assert.Equal(t, want, fmt.Sprint((&Binary{modulePath: "m"}).findFailures(output, true)))
 	}
+}
+
+func TestAFailureAfterAnUnsupportedActionNeedsEvidence(t *testing.T) {
+	fail := func(message string) string { return simPrefix + "failure " + message + "\x00" + message + "\n" }
+	const action = simPrefix + "not simulated: x\n"
+	wanted, other := fail("a.go:1: got 7"), fail("a.go:2: other")
+	for name, c := range map[string]struct {
+		output, calm string
+		want         Status
+	}{
+		"it comes first":             {wanted + action, wanted + action, Failed},
+		"seed 0 passes":              {action + wanted, action, Failed},
+		"both have another failure":  {action + other + wanted, action + other, Failed},
+		"seed 0 has it too":          {action + wanted, action + wanted, NotChecked},
+		"seed 0 has another number":  {action + wanted, action + fail("a.go:1: got 8"), NotChecked},
+		"seed 0 lacks the action":    {action + wanted, "", NotChecked},
+		"seed 0 may have stopped":    {action + wanted, action + other, NotChecked},
+		"only a later log line fits": {other + action + "got 7", other + action + "got 7", NotChecked},
+	} {
+		for _, refused := range []bool{false, true} {
+			run := func(output string) Run {
+				r := new(Binary).classify(output, process.ExitStatus{Code: strings.Count(output, "\x00")}, "")
+				r.refused = refused
+				return r
+			}
+			r, search := run(c.output), Search{Match: "got 7"}
+			require.NoError(t, search.decide(&r, func() (Run, error) { return run(c.calm), nil }))
+			assert.Equal(t, c.want, r.Status, name)
+		}
+	}
+}
+
+func TestOtherFailuresOfOverloadedMachinesLeaveTheResultOfOrdinaryOnes(t *testing.T) {
+	overloaded := Run{Seed: 1, Status: FailedOtherwise, Profile: Overloaded}
+	for _, status := range []Status{Passed, FailedOtherwise} {
+		test, ordinary := Test{Runs: map[Status]int{}}, Run{Seed: 2, Status: status, Profile: Standard}
+		test.record(ordinary, true)
+		test.record(overloaded, true)
+		assert.Equal(t, ordinary, test.Run)
+		assert.Equal(t, &Overload{Runs: 1, First: overloaded}, test.Overload)
+		test.record(Run{Status: Failed, Profile: Overloaded}, true)
+		assert.Equal(t, Failed, test.Status)
+	}
+	test := Test{Runs: map[Status]int{}}
+	test.record(Run{Status: Passed, Profile: Overloaded}, true)
+	test.record(overloaded, true)
+	assert.Equal(t, FailedOtherwise, test.Status, "no ordinary machine has run")
 }

@@ -66,7 +66,18 @@ type Run struct {
 
 	unsupported   string // what casts doubt on the later failures
 	unsupportedAt int    // its offset in the output
+	outputBefore  string // the output up to that offset
 	refused       bool   // it made a call fail
+}
+
+// passes reports whether the test ran to its end without a failure, even if it is not checked.
+func (r Run) passes() bool {
+	return r.Status == Passed || (r.unsupported != "" && r.exitCode == 0 && len(r.failures) == 0)
+}
+
+// failsAt reports whether the run has a failure at the place of f, with any message.
+func (r Run) failsAt(f failure) bool {
+	return slices.ContainsFunc(r.failures, func(other failure) bool { return other.place == f.place })
 }
 
 // command returns the additional variables and the arguments of a run. selector is the flag that

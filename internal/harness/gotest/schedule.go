@@ -33,6 +33,7 @@ type schedule struct {
 	pauseOneIn   int           // stalls for each that stops all goroutines; 0: none does
 	Reduction                  // at first, it removes nothing
 
+	redraws  redraws
 	leaks    bool // a goroutine that can never continue is a failure
 	describe bool // the run prints its delays, and what happens during them
 }
@@ -62,6 +63,14 @@ func drawSchedule(seed uint64, profile string) schedule {
 	return s
 }
 
+// starving returns s with long interruptions of a quarter of the goroutines, and no other delays.
+// If all are delayed, one rarely gets many steps ahead, as it really does while another computes.
+func (s schedule) starving() schedule {
+	const yields, stalls, quarter = 1 << 46, 2 << 46, 1<<44 - 1 // see the runtime's simCountDelay
+	s.keys, s.long = []keyRange{{yields, yields + quarter}, {stalls, stalls + quarter}}, true
+	return s
+}
+
 func pick[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
 
 // env returns the variables from which the runtime reads s.
@@ -73,9 +82,9 @@ func (s schedule) env() []string {
 	bit := map[bool]int{true: 1}
 	return strings.Fields(fmt.Sprintf(
 		"GOSIM_SEED=%d GOSIM_STEP=%d GOSIM_SWITCH=%d GOSIM_OVERTAKE=%d GOSIM_SLEEP=%d GOSIM_SLEEP_MAX=%d GOSIM_PAUSE=%d "+
-			"GOSIM_KEYS=%s GOSIM_STALL_MAX=%d GOSIM_LONG=%d GOSIM_LEAKS=%d GOSIM_DESCRIBE=%d",
+			"GOSIM_KEYS=%s GOSIM_STALL_MAX=%d GOSIM_LONG=%d GOSIM_LEAKS=%d GOSIM_DESCRIBE=%d GOSIM_REDRAWS=%d GOSIM_SALT=%d",
 		s.seed, s.step, s.switchOneIn, s.overtakeBits, s.sleepOneIn, s.sleepMax, s.pauseOneIn,
-		strings.Join(keys, ","), s.stallMax, bit[s.long], bit[s.leaks], bit[s.describe]))
+		strings.Join(keys, ","), s.stallMax, bit[s.long], bit[s.leaks], bit[s.describe], s.redraws.count, s.redraws.salt))
 }
 
 // String describes what helps to distinguish a race from a short timeout.

@@ -28,10 +28,21 @@ type Test struct {
 	StandardRuns int            `json:"standard_runs"` // the runs with the standard profile
 	Simulated    float64        `json:"simulated_seconds"`
 	CPUSeconds   float64        `json:"cpu_seconds"`
+	// Overload is set if overloaded machines failed otherwise, after ordinary ones were checked.
+	Overload *Overload `json:"overload,omitempty"`
 
 	binary *Binary
+	passed []schedule          // of the first run that passed, if any
 	calm   func() (Run, error) // the run of seed 0
 	useful int                 // the runs that would have shown a failure
+}
+
+// An Overload is the runs that failed without the text of Search.Match on overloaded machines. Long
+// stalls break most correct tests that have a timeout, so these runs don't affect a test's status.
+type Overload struct {
+	Runs   int    `json:"runs"`
+	First  Run    `json:"first"`            // the run with the lowest seed
+	Replay string `json:"replay,omitempty"` // left to the caller
 }
 
 var bySeverity = []Status{Skipped, Passed, NotChecked, FailedOtherwise, Failed}
@@ -52,8 +63,19 @@ func (t *Test) record(r Run, hasMatch bool) {
 	if worse == 0 && r.Status == NotChecked {
 		worse = len(r.Failures) - len(t.Failures)
 	}
-	if len(t.Runs) == 0 || worse > 0 || (worse == 0 && r.Seed < t.Seed) {
+	hasStandardResult := t.StandardRuns > 0 && (t.Status == Passed || t.Status == FailedOtherwise)
+	switch {
+	case r.Status == FailedOtherwise && r.Profile == Overloaded && hasStandardResult:
+		t.Overload = cmp.Or(t.Overload, &Overload{First: r})
+		t.Overload.Runs++
+		if r.Seed < t.Overload.First.Seed {
+			t.Overload.First = r
+		}
+	case len(t.Runs) == 0 || worse > 0 || (worse == 0 && r.Seed < t.Seed):
 		t.Run = r
+	}
+	if r.Status == Passed && t.passed == nil {
+		t.passed = []schedule{r.plan}
 	}
 	t.Runs[r.Status]++
 	if r.Status == Passed || r.Status == FailedOtherwise || (hasMatch && r.unsupported != "" && r.exitCode == 0) {
@@ -125,13 +147,12 @@ func (s *Search) Run(ctx context.Context, tests []*Test) error {
 		if t.Status != Failed {
 			return nil
 		}
-		// A test that never passed may need something that the simulation lacks and can't detect.
 		if t.Runs[Passed] == 0 {
 			calm, err := t.calm()
 			if err != nil {
 				return err
 			}
-			t.FailsCalm = calm.Status == Failed && s.matches(calm)
+			t.FailsCalm = calm.Status == Failed && s.matches(calm.Output)
 		}
 		if s.Shrinking != nil && *t.Repeats {
 			t.Cause = s.findCause(ctx, t)

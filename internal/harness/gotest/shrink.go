@@ -12,20 +12,34 @@ const (
 	shrinkCPUMax  = 10 * time.Second
 )
 
+// A budget counts runs against those limits.
+type budget struct {
+	ctx  context.Context
+	runs int
+	cpu  time.Duration
+}
+
+func (b *budget) hasBudget() bool {
+	return b.runs < shrinkRunsMax && b.cpu < shrinkCPUMax && b.ctx.Err() == nil
+}
+
+func (b *budget) spend(r Run) {
+	b.runs++
+	b.cpu += r.cpu
+	if r.exceeded {
+		b.cpu += time.Second // It may have been blocked, without using the CPU.
+	}
+}
+
 // A shrinker leaves out the delays of a failing run, as long as it fails in the same way.
+// It also shrinks a passing run, if run reports a pass instead.
 type shrinker struct {
-	ctx context.Context
+	*budget
 	// run runs the seed with other delays, and reports whether it fails in the same way.
 	run func(Reduction) (Run, bool)
 
 	kept   Reduction // the best so far
 	delays int       // of its run
-	runs   int
-	cpu    time.Duration
-}
-
-func (s *shrinker) hasBudget() bool {
-	return s.runs < shrinkRunsMax && s.cpu < shrinkCPUMax && s.ctx.Err() == nil
 }
 
 // try keeps a change if the failure remains.
@@ -37,11 +51,7 @@ func (s *shrinker) try(change func(*Reduction)) bool {
 	other.keys = slices.Clone(other.keys)
 	change(&other)
 	r, fails := s.run(other)
-	s.runs++
-	s.cpu += r.cpu
-	if r.exceeded {
-		s.cpu += time.Second // It may have been blocked, without using the CPU.
-	}
+	s.spend(r)
 	if fails {
 		s.kept, s.delays = other, r.delays
 		s.kept.keys = r.keys

@@ -13,7 +13,7 @@ import (
 
 // modelShrinker returns a shrinker for a run that has the delays with the sorted keys.
 func modelShrinker(keys []uint64, fails func(happened []uint64, r Reduction) bool) *shrinker {
-	s := &shrinker{ctx: context.Background()}
+	s := &shrinker{budget: &budget{ctx: context.Background()}}
 	s.kept = Reduction{keys: []keyRange{{0, keyMax}}, step: time.Microsecond, stallMax: time.Second}
 	s.run = func(reduction Reduction) (r Run, _ bool) {
 		var happened []uint64

@@ -75,7 +75,7 @@ var runPatches = []patch{
 		before("runtime/rand.go", "globalRand.state.Init(*seed)", "clear(seed[:])"),
 	}},
 	{reason: "maps, math/rand and hash/maphash draw from the seed", edits: []edit{
-		onEntry("runtime/rand.go", "rand(", "if stream := simStream(); stream != nil { return stream.next() }"),
+		onEntry("runtime/rand.go", "rand(", "if stream := simStream(); stream != nil { return simRand(stream) }"),
 	}},
 	{reason: "a map that is made before the run does not depend on the number of earlier draws", edits: []edit{
 		onEntry("runtime/rand.go", "maps_rand(", "if !simulated() { return 0 }"),
@@ -84,8 +84,8 @@ var runPatches = []patch{
 		onEntry("crypto/internal/sysrand/rand.go", "Read(", "simRead(b); return"),
 	}},
 	{reason: "the seed orders the cases of a select, and timers that are due together", edits: []edit{
-		replace("runtime/select.go", "cheaprandn(uint32(norder + 1))", "simChoice() % uint32(norder+1)"),
-		replace("runtime/time.go", "t.rand = cheaprand()", "t.rand = simChoice()"),
+		replace("runtime/select.go", "cheaprandn(uint32(norder + 1))", `simChoice("select") % uint32(norder+1)`),
+		replace("runtime/time.go", "t.rand = cheaprand()", `t.rand = simChoice("timer")`),
 	}},
 
 	// Addresses.

@@ -31,6 +31,12 @@ var testPatches = []patch{
 		before(testingFile, "if !anyFailed && race.Errors() > 0 {",
 			"anyFailed = anyFailed || runtime.SimLeaks()"),
 	}},
+	{reason: "a leaked goroutine names the test and the line that started it", edits: []edit{
+		inTest(testingFile, "tRunner(", "runtime.SimEnterTest(t.name)"),
+		before("runtime/time.go", "isFake bool ", "simOrigin simOrigin"),
+		after("runtime/time.go", "t := new(timeTimer)", "if c == nil { t.simOrigin = simFindOrigin(getg()) }"),
+		after("runtime/time.go", "gp.bubble = bubble", "gp.sim.origin = t.simOrigin"),
+	}},
 	{reason: "the goroutine of a time.AfterFunc has the same identity in any schedule", edits: []edit{
 		before("runtime/time.go", "isFake bool ", "simID uint64"),
 		after("runtime/time.go", "t := new(timeTimer)", "if c == nil { t.simID = simTimerID() }"),

@@ -14,11 +14,24 @@ import (
 // The text shows this much of what happens during a delay. The JSON output has all of it.
 const shownGoroutinesMax, shownPlacesMax = 3, 6
 
-// printCause prints the delays that remain of a failure. isShrunk means that the user has asked for
-// a run that was shrunk earlier.
+// printCause prints why a test has failed. isShrunk means that the user has asked for a run
+// that was shrunk earlier.
 func printCause(out io.Writer, t *gotest.Test, isShrunk bool) {
 	c := t.Cause
 	fmt.Fprintf(out, "  cause: %s\n", summarizeCause(t, isShrunk))
+	printDelays(out, c)
+	switch {
+	case c.Choice != nil && len(c.Choice.Callers) > 0:
+		fmt.Fprintf(out, "    called from %s\n", formatPlaces(c.Choice.Callers))
+	case c.Passing != nil:
+		printDelays(out, c.Passing)
+	}
+	if !slices.Equal(t.Failures, []string{c.Failure}) {
+		fmt.Fprintf(out, "    That applies to the failure: %s\n", shortenFailure(c.Failure))
+	}
+}
+
+func printDelays(out io.Writer, c *gotest.Cause) {
 	// A number would look like the one in a stack trace.
 	var shown []gotest.Goroutine
 	name := func(g gotest.Goroutine) string {
@@ -44,21 +57,27 @@ func printCause(out io.Writer, t *gotest.Test, isShrunk bool) {
 	if len(c.Delays) > 0 && c.Count > len(c.Delays) {
 		fmt.Fprintf(out, "    and %s\n", human.Count(c.Count-len(c.Delays), "other delay"))
 	}
-	if !slices.Equal(t.Failures, []string{c.Failure}) {
-		fmt.Fprintf(out, "    That causes the failure: %s\n", shortenFailure(c.Failure))
-	}
 }
 
 func summarizeCause(t *gotest.Test, isShrunk bool) string {
+	const withClock = "it depends on %s.\n    With this start time, %s"
 	c := t.Cause
 	text := fmt.Sprintf("it needs only %s of the run's %s", human.Thousands(c.Count), human.Count(c.Before, "delay"))
 	switch {
+	case c.Choice != nil && c.Count > 0:
+		return fmt.Sprintf(withClock, formatChoice(c.Choice), text)
+	case c.Choice != nil && c.Step > 0:
+		return fmt.Sprintf(withClock, formatChoice(c.Choice), "it needs steps of "+formatSeconds(c.Step))
 	case c.Count == 0 && c.Step > 0:
 		return fmt.Sprintf("no delay is needed, only a slow machine, with steps of %s", formatSeconds(c.Step))
 	case c.Random:
-		return "no delay is needed. It depends on a random choice, as in a select or the order of a map"
+		return "no delay is needed. It depends on " + formatChoice(c.Choice)
+	case c.Passing != nil:
+		return "it fails if no goroutine is delayed, and passes " + summarizePassing(c.Passing)
+	case c.FailingRuns > 0:
+		return fmt.Sprintf("no delay is needed, and no other run passed (%d tried)", c.FailingRuns)
 	case c.Count == 0:
-		return "no delay is needed"
+		return "not found; no delay is needed"
 	case isShrunk && !c.LongStall:
 		text = "this run has " + human.Count(c.Count, "delay")
 	case !c.Complete:
@@ -70,6 +89,38 @@ func summarizeCause(t *gotest.Test, isShrunk bool) string {
 	}
 	if c.Step > 0 {
 		text += ", with steps of " + formatSeconds(c.Step)
+	}
+	return text
+}
+
+func summarizePassing(c *gotest.Cause) string {
+	text := "with " + human.Count(c.Count, "delay")
+	switch {
+	case !c.Complete:
+		return text + "; the search for those that matter ended early"
+	case c.Count == 0:
+		return "on a slow machine, with steps of " + formatSeconds(c.Step)
+	case c.Step > 0:
+		text += " and steps of " + formatSeconds(c.Step)
+	}
+	return text + ". In the run that passes:"
+}
+
+func formatChoice(c *gotest.Choice) string {
+	if c == nil {
+		return "a random choice, which the search did not identify"
+	}
+	if c.Source == gotest.Clock {
+		return "the time at which the test starts,\n    as at the turn of a second, or if the clock seeds random numbers"
+	}
+	text := map[gotest.Source]string{
+		gotest.SelectCase:   "which of several ready cases is chosen by the select",
+		gotest.TimerOrder:   "the order of timers that are due together; one is set or awaited",
+		gotest.MapOrder:     "the order of the map",
+		gotest.RandomNumber: "the random number that is drawn",
+	}[c.Source] + " at " + c.Place.String()
+	if c.Place.Inside != "" {
+		text += ", in " + c.Place.Inside
 	}
 	return text
 }
@@ -133,6 +184,10 @@ func formatPlaces(places []gotest.Place) string {
 			words = append(words, fmt.Sprint(p.Line))
 		} else {
 			words = append(words, p.String())
+		}
+		isLastOfCall := i == len(places)-1 || places[i+1].Caller != p.Caller
+		if p.Caller != "" && isLastOfCall {
+			words[i] += " (from " + p.Caller + ")"
 		}
 	}
 	return strings.Join(words, ", ")

@@ -52,10 +52,7 @@ func (s *testSettings) reportTests(tests []*gotest.Test, wall time.Duration, int
 		if t.Status == gotest.Failed {
 			j.Profile = t.Profile
 		}
-		t.Replay = s.replayTestCommand(t, manyPackages, s.formatSeed(t))
-		if t.Cause != nil {
-			t.Cause.Replay = s.replayTestCommand(t, manyPackages, t.Cause.Seed)
-		}
+		s.setReplays(t, manyPackages)
 		j.Counts[t.Status]++
 		j.Simulated += t.Simulated
 		for _, runs := range t.Runs {
@@ -92,7 +89,7 @@ func (s *testSettings) reportTests(tests []*gotest.Test, wall time.Duration, int
 		fmt.Fprintf(s.Out, "note: %s called runtime.GC, which collects nothing in the simulation\n", s.countTests(collected))
 	}
 	if s.reduction != nil && j.Counts[gotest.Passed] > 0 {
-		fmt.Fprintln(s.Out, "note: a shrunk run fails only with its complete command, and until the code changes")
+		fmt.Fprintln(s.Out, "note: a shrunk run repeats only with its complete command, and until the code changes")
 	}
 	return cmp.Or(written, err)
 }
@@ -112,8 +109,8 @@ func (j *testsJSON) verdict(countTests func(int) string) (string, error) {
 	case j.Interrupted:
 		return "interrupted", exit.New(exit.Undecided, "", "interrupted")
 	case j.Counts[gotest.FailedOtherwise] > 0:
-		return "not found", exit.New(exit.Undecided, "leave out times and ports, or search longer with --for",
-			"no failure had the text of --match")
+		const hint = "replay them for their cause; if one is the failure of your log, leave times and ports out of --match"
+		return "not found", exit.New(exit.Undecided, hint, "no failure had the text of --match, but there were others")
 	case slices.ContainsFunc(j.Tests, func(t *gotest.Test) bool { return t.Ended }):
 		const hint = "-v shows its stacks; `-- -timeout 1m` fails a hang sooner, and 1h allows 2m of CPU time"
 		return "undecided", exit.New(exit.Undecided, hint, "a test was ended")
@@ -135,12 +132,12 @@ func (s *testSettings) printTest(t *gotest.Test, withPackage bool) {
 		s.printFailedTest(t, name, withPackage)
 		return
 	case t.Status == gotest.FailedOtherwise:
-		fmt.Fprintf(s.Out, "failed otherwise: %s, in %s\n", name, human.Count(t.Runs[t.Status], "run"))
-		s.printFailures(t, "  ")
+		fmt.Fprintf(s.Out, "failed otherwise: %s, in %s\n", name, countOtherFailures(t))
+		s.printFailures(t.Run, "  ")
 		fmt.Fprintf(s.Out, "  replay: %s\n", t.Replay)
 	case t.Status == gotest.NotChecked:
 		fmt.Fprintf(s.Out, "not checked: %s %s\n", name, t.Reason)
-		s.printFailures(t, "  failed, perhaps for that reason: ")
+		s.printFailures(t.Run, "  failed, perhaps for that reason: ")
 		if passed := t.Runs[gotest.Passed]; passed > 0 || t.Ended {
 			fmt.Fprintf(s.Out, "  %s passed; replay: %s\n", human.Count(passed, "other seed"), t.Replay)
 		} else if len(t.Failures) > 0 {
@@ -154,15 +151,34 @@ func (s *testSettings) printTest(t *gotest.Test, withPackage bool) {
 	if s.Verbose {
 		s.printTestOutput(t.Output)
 	}
+	if t.Status == gotest.Passed && t.Overload != nil {
+		fmt.Fprintf(s.Out, "note: %s passed %s on ordinary machines, and no failure had the text of --match.\n"+
+			"  On overloaded machines, whose stalls break most timeouts, %s failed otherwise, as with\n",
+			name, human.Count(t.StandardRuns, "run"), human.Count(t.Overload.Runs, "run"))
+		s.printFailures(t.Overload.First, "    ")
+		fmt.Fprintf(s.Out, "  replay: %s\n", t.Overload.Replay)
+	}
+}
+
+// countOtherFailures states how many runs failed otherwise, and on which machines.
+func countOtherFailures(t *gotest.Test) string {
+	runs := t.Runs[gotest.FailedOtherwise]
+	if t.Profile == gotest.Overloaded {
+		return human.Count(runs, "run") + " on overloaded machines"
+	}
+	if t.Overload != nil {
+		runs -= t.Overload.Runs
+	}
+	return fmt.Sprintf("%s of %s on ordinary machines", human.Thousands(runs), human.Count(t.StandardRuns, "run"))
 }
 
 // printFailures lists the failures of a run whose output is not shown.
-func (s *testSettings) printFailures(t *gotest.Test, prefix string) {
+func (s *testSettings) printFailures(r gotest.Run, prefix string) {
 	const shownMax = 10
-	for _, message := range t.Failures[:min(len(t.Failures), shownMax)] {
+	for _, message := range r.Failures[:min(len(r.Failures), shownMax)] {
 		fmt.Fprintln(s.Out, prefix+shortenFailure(message))
 	}
-	if len(t.Failures) > shownMax {
+	if len(r.Failures) > shownMax {
 		fmt.Fprintln(s.Out, "  [...] -v shows all failures")
 	}
 }
@@ -182,10 +198,10 @@ func (s *testSettings) printFailedTest(t *gotest.Test, name string, withPackage 
 	case !*t.Repeats:
 		fmt.Fprintln(s.Out, "  NOT REPEATABLE: a second run of this seed differed. Something outside the simulation\n"+
 			"  affects the test, such as a file that runs share (try --workers 1) or the process ID.")
-	case t.FailsCalm && !s.leaks && (t.Cause == nil || t.Cause.Count == 0):
-		fmt.Fprintln(s.Out, "  It fails on the calm machine of seed 0. If it passes alone in go test, it may need\n"+
+	case t.Cause != nil && t.Cause.Constant && !s.leaks:
+		fmt.Fprintln(s.Out, "  All those runs failed in this way. If it passes alone in go test, it may need\n"+
 			"  something that the simulation lacks, such as a local server or today's date.")
-	case s.standardFirst && t.Profile == gotest.Overloaded:
+	case s.standardFirst && t.Profile == gotest.Overloaded && (t.Cause == nil || t.Cause.NeedsOverload()):
 		fmt.Fprintf(s.Out, "  Only an overloaded machine failed in this way; %s on ordinary machines did not.\n"+
 			"  If the values differ from those in your log, add them to --match.\n", human.Count(t.StandardRuns, "run"))
 	}
@@ -194,6 +210,9 @@ func (s *testSettings) printFailedTest(t *gotest.Test, name string, withPackage 
 	if t.Cause != nil && t.Cause.Hash != t.Hash {
 		seed = t.Cause.Seed
 		fmt.Fprintf(s.Out, "  shrunk: %s\n", t.Cause.Replay)
+	}
+	if t.Cause != nil && t.Cause.Passing != nil {
+		fmt.Fprintf(s.Out, "  passes: %s\n", t.Cause.Passing.Replay)
 	}
 	fmt.Fprintf(s.Out, "  debug:  %s\n", s.replayTestCommand(t, withPackage, seed, "--debug"))
 }
@@ -212,6 +231,20 @@ func (s *testSettings) printTestOutput(output string) {
 		} else if i == outputLinesMax/2 {
 			fmt.Fprintln(s.Out, "    [...] the replay shows all lines")
 		}
+	}
+}
+
+// setReplays fills in the command of each run that is reported for a test.
+func (s *testSettings) setReplays(t *gotest.Test, namePackage bool) {
+	t.Replay = s.replayTestCommand(t, namePackage, s.formatSeed(t))
+	other := *t
+	for c := t.Cause; c != nil; c = c.Passing {
+		other.Profile = c.Profile
+		c.Replay = s.replayTestCommand(&other, namePackage, c.Seed)
+	}
+	if t.Overload != nil {
+		other.Run = t.Overload.First
+		t.Overload.Replay = s.replayTestCommand(&other, namePackage, s.formatSeed(&other))
 	}
 }
 

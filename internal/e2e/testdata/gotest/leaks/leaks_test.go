@@ -110,3 +110,10 @@ func TestSpinner(*testing.T) {
 		}
 	}()
 }
+
+func TestLeakInSubtests(t *testing.T) {
+	t.Run("stopped", func(*testing.T) { close(startWorker()) })
+	t.Run("first", func(*testing.T) { startWorker() })
+	t.Run("second", func(*testing.T) { startWorker() })
+	time.Sleep(time.Minute)
+}

@@ -66,3 +66,5 @@ func TestFinalizer(t *testing.T) {
 	runtime.GC()
 	<-ran
 }
+
+func TestEpoll(t *testing.T) { syscall.EpollCtl(-1, syscall.EPOLL_CTL_DEL, -1, nil) }

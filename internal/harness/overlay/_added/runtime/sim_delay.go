@@ -58,6 +58,7 @@ type simTestG struct {
 	arrival uint64 // orders the goroutines with the same turn
 	held    bool   // its delay has been printed, and has not ended
 
+	origin      simOrigin
 	leaked      bool // see simMarkLeaks
 	logsFailure bool // its next message is that of a failure
 	hasFailed   bool

@@ -31,9 +31,10 @@ func SimLeaks() bool {
 
 func simPrintLeak(gp *g) {
 	var stack [simFramesMax]uintptr
-	if simIsNew(uint64(gp.gopc), stack[:gcallers(gp, 0, stack[:])]...) {
+	if simIsNew(simHash(uint64(gp.gopc), gp.sim.origin.hash()), stack[:gcallers(gp, 0, stack[:])]...) {
 		print("\nleak: a goroutine can never continue (", gp.waitreason.String(), ")\n")
 		systemstack(func() { traceback(^uintptr(0), ^uintptr(0), 0, gp) })
+		gp.sim.origin.print()
 	}
 }
 

@@ -36,14 +36,40 @@ func simStream() *simRandom {
 	return nil
 }
 
+// simRand draws from the result of simStream.
+//
+//go:nosplit
+func simRand(stream *simRandom) uint64 {
+	if stream == &getg().sim.random {
+		return simRedraw("rand", stream.next())
+	}
+	return stream.next()
+}
+
 // simChoice replaces cheaprand where the result affects the program. The other callers of
 // cheaprand, such as caches and profilers, draw a varying number of times.
-func simChoice() uint32 {
+func simChoice(kind string) uint32 {
 	if !simulated() {
 		return cheaprand()
 	}
 	if gp := getg(); SimTesting && gp.sim.number != 0 {
-		return uint32(gp.sim.choices.next())
+		return uint32(simRedraw(kind, gp.sim.choices.next()))
 	}
 	return uint32(simStreams.schedule.next())
+}
+
+// simRedraws is documented as gotest's redraws.
+var simRedraws struct{ count, salt uint64 }
+
+// simRedraw returns the value of a test's random draw, or another value while redraws remain. The
+// last redraw is an event.
+func simRedraw(kind string, value uint64) uint64 {
+	if simRedraws.count == 0 {
+		return value
+	}
+	simRedraws.count--
+	if simRedraws.count == 0 && simEvents.describe {
+		simPrintEvent(getg(), kind)
+	}
+	return simHash(value, simRedraws.salt)
 }

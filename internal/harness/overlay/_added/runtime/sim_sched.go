@@ -144,6 +144,7 @@ func simCreate(gp, parent *g, parked bool) {
 		gp.sim = simG{number: uint32(sim.result.Goroutines), process: parent.sim.process, needsBaton: !parked}
 		if SimTesting {
 			simIdentify(gp, parent)
+			gp.sim.origin = simFindOrigin(parent)
 		}
 	}
 }

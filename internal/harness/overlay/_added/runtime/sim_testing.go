@@ -58,6 +58,7 @@ func simRunTest() {
 	simTest.checksLeaks, simEvents.describe = number("LEAKS") != 0, number("DESCRIBE") != 0
 	simDelays.overtakeBits, simDelays.pauseOneIn = number("OVERTAKE"), number("PAUSE")
 	simDelays.stallMax, simDelays.long = int64(number("STALL_MAX")), number("LONG") != 0
+	simRedraws.count, simRedraws.salt = number("REDRAWS"), number("SALT")
 	simTest.quiet = number("QUIET") != 0
 	simAllow(gogetenv("GOSIM_KEYS"))
 	SimRun(SimOptions{
@@ -70,7 +71,7 @@ func simRunTest() {
 //
 //go:linkname simMain simulation.main
 func simMain() {
-	simTest.start = simEpoch + int64(rand()%1e9)
+	simTest.start = simEpoch + int64(rand()%1e9) // Package gotest expects this draw to be first.
 	sim.bubble.now = simTest.start
 	doInit(firstmoduledata.inittasks)
 	simTest.initialized = true

@@ -5,7 +5,6 @@ package syscall
 
 import (
 	"internal/race"
-	"internal/strconv"
 	"internal/stringslite"
 	"math/bits"
 	"net/netip"
@@ -94,7 +93,7 @@ func simDispatch(trap uintptr, a *simArguments) (int, Errno) {
 		runtime.SimUnsupportedAfterInit("reads its use of CPU and memory")
 	default:
 		if trap != SYS_SOCKET && a.n[0]-runtime.SimFirstSocket >= runtime.SimSocketsMax {
-			return 0, simRefuse("makes the system call " + strconv.Itoa(int(trap)))
+			return 0, simRefuse("makes the system call " + simCallName(trap))
 		}
 		return simSocketCall(trap, a)
 	}
@@ -157,7 +156,7 @@ func simSocketCall(trap uintptr, a *simArguments) (n int, err Errno) {
 		return 0, simRefuse("calls sendmsg or recvmsg")
 	default:
 		if trap != SYS_FCNTL || a.n[1] != F_SETFD {
-			return 0, simRefuse("makes the system call " + strconv.Itoa(int(trap)) + " on a socket")
+			return 0, simRefuse("makes the system call " + simCallName(trap) + " on a socket")
 		}
 	}
 	if err == EAGAIN && s.blocking {
