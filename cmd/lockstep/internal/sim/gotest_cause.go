@@ -174,23 +174,29 @@ func formatActivity(a gotest.Activity) string {
 }
 
 // formatPlaces lists the first and the last places. It omits a file that is the previous one.
+// Semicolons separate the places of different callers.
 func formatPlaces(places []gotest.Place) string {
 	if len(places) > shownPlacesMax {
 		return formatPlaces(places[:2]) + ", ..., " + formatPlaces(places[len(places)-3:])
 	}
-	var words []string
+	text := ""
 	for i, p := range places {
-		if i > 0 && p.File == places[i-1].File {
-			words = append(words, fmt.Sprint(p.Line))
-		} else {
-			words = append(words, p.String())
+		switch {
+		case i == 0:
+			text += p.String()
+		case p.Caller != places[i-1].Caller:
+			text += "; " + p.String()
+		case p.File != places[i-1].File:
+			text += ", " + p.String()
+		default:
+			text += fmt.Sprintf(", %d", p.Line)
 		}
 		isLastOfCall := i == len(places)-1 || places[i+1].Caller != p.Caller
 		if p.Caller != "" && isLastOfCall {
-			words[i] += " (from " + p.Caller + ")"
+			text += " (from " + p.Caller + ")"
 		}
 	}
-	return strings.Join(words, ", ")
+	return text
 }
 
 func formatSeconds(seconds float64) string { return human.Span(time.Duration(seconds * 1e9)) }
