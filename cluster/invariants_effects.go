@@ -50,7 +50,10 @@ func (h *healthMessage) assertDecodes() {
 func (m *Membership) assertDecodes(b []byte) {
 	if invariant.Enabled() {
 		d, _, _ := DecodeMembership(b)
-		same := slices.Equal(d.Members, m.Members) && slices.Equal(d.Removed, m.Removed)
+		same := len(d.Members) == len(m.Members) && slices.Equal(d.Removed, m.Removed)
 		invariant.Assert(same, "the membership %x decodes to the same", b)
+		for i, got := range d.Members {
+			invariant.Assert(got == m.Members[i], "a member decodes to the same: got %+v, want %+v", got, m.Members[i])
+		}
 	}
 }

@@ -195,8 +195,11 @@ func (w *World) pendingWork() string {
 // pendingNodeWork describes what the nodes have left to do, or returns "".
 func (w *World) pendingNodeWork() string {
 	l := w.leader()
-	if l == nil || l.permanentFault != "" {
+	if l == nil {
 		return "no leader"
+	}
+	if l.permanentFault != "" {
+		return fmt.Sprintf("n%d still leads despite its permanent fault %s", l.number, l.permanentFault)
 	}
 	s := l.node.Marks()
 	if s.Applied != w.checks.model.Applied() {

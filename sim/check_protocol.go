@@ -119,7 +119,8 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 			}
 		case raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
 			if !m.GetReject() && m.GetTerm() > b.votableTerm[m.GetTo()] {
-				c.w.fail("patience", "n%d gives n%d its vote for term %d, though it has just heard from a leader",
+				c.w.fail("patience",
+					"n%d gives n%d its vote for term %d, though it has just started or heard from a leader",
 					p.number, m.GetTo(), m.GetTerm())
 			}
 		case raftpb.MsgTimeoutNow:

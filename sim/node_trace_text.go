@@ -105,7 +105,7 @@ func describeCommand(c *kv.Command) string {
 	var b strings.Builder
 	switch c.Kind {
 	case kv.Put:
-		fmt.Fprintf(&b, "put %s=%s", describeBytes(c.Key), describeBytes(c.Value))
+		b.WriteString(describePut(c.Key, c.Value, c.KeepValue))
 	case kv.Delete:
 		b.WriteString("delete " + describeBytes(c.Key))
 	case kv.Transaction:
@@ -142,6 +142,13 @@ func describeCommand(c *kv.Command) string {
 	return b.String()
 }
 
+func describePut(key, value []byte, keepsValue bool) string {
+	if keepsValue {
+		return "put " + describeBytes(key) + " (keep value)"
+	}
+	return "put " + describeBytes(key) + "=" + describeBytes(value)
+}
+
 // describeTxn formats the keys that a transaction compares, and the operations of its branches.
 func describeTxn(t *kv.Txn) string {
 	if t == nil {
@@ -154,7 +161,7 @@ func describeTxn(t *kv.Txn) string {
 func describeOp(o *kv.Op) string {
 	switch {
 	case o.Kind == kv.OpPut:
-		return "put " + describeBytes(o.Key) + "=" + describeBytes(o.Value)
+		return describePut(o.Key, o.Value, o.KeepValue)
 	case o.Kind == kv.OpDelete:
 		return "delete " + describeKeys(o.Key, o.End)
 	case o.Kind == kv.OpRange && o.Range != nil:
