@@ -8,6 +8,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
+	"github.com/lockstepdb/lockstep/sim/timeline"
 )
 
 // Kept is the saved result of a run. It includes the program's version, because a trace hash is
@@ -19,6 +20,8 @@ type Kept struct {
 	PlanHash  string `json:"plan_hash"`
 	TraceHash string `json:"trace_hash"`
 	Report    Report `json:"report"`
+	// Story says what happened before the failure, if the run failed.
+	Story []timeline.Sentence `json:"story,omitempty"`
 }
 
 // ReadKept reads the result from the directory of a saved run. It returns nil and no error if there
@@ -39,7 +42,7 @@ func ReadKept(dir string) (*Kept, error) {
 
 // writeKept saves the run's report, with its hashes and the program's version, as JSON in the run's
 // directory.
-func (r *Recording) writeKept(report Report) error {
+func (r *Recording) writeKept(report Report, story []timeline.Sentence) error {
 	if report.Failure != nil {
 		short := *report.Failure
 		short.Detail = "" // the stack has its own file
@@ -48,7 +51,7 @@ func (r *Recording) writeKept(report Report) error {
 	report.Nanoseconds = 0 // depends on the machine
 	text, err := json.MarshalIndent(Kept{
 		Version: r.Version, Replay: r.Replay, PlanHash: PlanHash(r.File), TraceHash: Hash(report.TraceHash),
-		Report: report,
+		Report: report, Story: story,
 	}, "", "  ")
 	if err != nil {
 		return err

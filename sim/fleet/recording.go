@@ -120,7 +120,9 @@ func (r *Recording) Run() (Report, error) {
 		fmt.Fprintf(o.Trace, "panic: %s\n", result.Failure.Message)
 		err = writeStack(r.Dir, result.Failure)
 	}
-	return result, errors.Join(err, t.close(), r.writeKept(result), r.writeReports(h, &result, &events))
+	in := r.timelineInput(h, &result, &events)
+	err = errors.Join(err, t.close(), r.writeReports(in))
+	return result, errors.Join(err, r.writeKept(result, timeline.Story(in)))
 }
 
 // prepare creates the directory, removes the files of an earlier run, and writes the plan. It
@@ -171,13 +173,8 @@ func (r *Recording) reclaim(t *traceFile) error {
 	return errors.Join(err, old.Close())
 }
 
-// writeReports writes the history, the linearizability report and the timeline. A run that panicked
-// before it started has none of them.
-func (r *Recording) writeReports(h *history.History, result *Report, events *timeline.Collector) error {
-	if h == nil {
-		return nil
-	}
-	in := timeline.Input{
+func (r *Recording) timelineInput(h *history.History, result *Report, events *timeline.Collector) *timeline.Input {
+	in := &timeline.Input{
 		Title: fmt.Sprintf("seed %d", r.Plan.Seed), Plan: r.Plan, Events: events.Events(), Missing: events.Missing(),
 		History: h, Replay: r.Replay, Version: r.Version, TraceHash: Hash(result.TraceHash),
 	}
@@ -186,18 +183,27 @@ func (r *Recording) writeReports(h *history.History, result *Report, events *tim
 	} else if r.Divergence != "" {
 		in.Failure = &timeline.Failure{Kind: Determinism, Message: r.Divergence, At: result.Simulated}
 	}
+	return in
+}
+
+// writeReports writes the history, the linearizability report and the timeline. A run that panicked
+// before it started has none of them.
+func (r *Recording) writeReports(in *timeline.Input) error {
+	if in.History == nil {
+		return nil
+	}
 	if len(r.Plan.User.Clients) == 0 { // the calls of a user's clients are in no history
-		if err := r.writeHistory(h, &in); err != nil {
+		if err := r.writeHistory(in.History, in); err != nil {
 			return err
 		}
 	}
 	if in.Failure != nil {
-		err := r.writeFile(RelatedName, func(w io.Writer) error { return timeline.WriteRelated(w, &in) })
+		err := r.writeFile(RelatedName, func(w io.Writer) error { return timeline.WriteRelated(w, in) })
 		if err != nil {
 			return err
 		}
 	}
-	return r.writeFile(LanesName, func(w io.Writer) error { return timeline.Write(w, &in) })
+	return r.writeFile(LanesName, func(w io.Writer) error { return timeline.Write(w, in) })
 }
 
 // writeHistory writes the history and its linearizability report, and adds them to a timeline.

@@ -140,7 +140,7 @@ func TestWhatAFolderHoldsIsNotReplaced(t *testing.T) {
 		trace, err := r.prepare()
 		require.NoError(t, err)
 		require.NoError(t, trace.Close())
-		require.NoError(t, r.writeKept(c.report))
+		require.NoError(t, r.writeKept(c.report, nil))
 		free, another, err := Folder(dir, []byte(c.file), c.version)
 		require.NoError(t, err)
 		require.Equal(t, c.aside, free == dir+AsideSuffix, name)

@@ -114,6 +114,8 @@ func TestTimelineInABrowser(t *testing.T) {
 		{"a run that passed opens at its beginning", func(t *testing.T, b tab) { pagePassed(t, b, run) }},
 		{"a failure opens where it happened", pageFailed},
 		{"a failure opens on what it names", pageRelated},
+		{"a failure begins with its story", pageStory},
+		{"nothing covers a label", func(t *testing.T, b tab) { pageLabels(t, b, run) }},
 		{"a failure within microseconds, with an open call", pageBriefFailure},
 		{"the page says what the trace says", func(t *testing.T, b tab) { pageTrace(t, b, run) }},
 		{"the state of each node", func(t *testing.T, b tab) { pageState(t, b, run) }},
@@ -171,6 +173,7 @@ func pageRelated(t *testing.T, b tab) {
 	in := forwardedWrite("n1 holds another state at index 7")
 	in.Plan.Network.LossPPM = 1000
 	b.open(t, in, pagetest.Laptop, "")
+	b.Click("#go-failure")
 	require.InDelta(t, 5e9, b.attribute("from"), 5e6)
 	require.Less(t, b.length(), int(50e6))
 	require.Equal(t, len(in.Events)-1, b.attribute("passing"), "all except the heartbeat")
@@ -189,6 +192,7 @@ func pageRelated(t *testing.T, b tab) {
 
 func pageBriefFailure(t *testing.T, b tab) {
 	b.open(t, unsyncedCommit(), pagetest.Laptop, "")
+	b.Click("#go-failure")
 	require.Less(t, b.attribute("from"), 700_000_000)
 	require.Less(t, b.length(), 40_000, "the related events fill the view")
 	require.Contains(t, b.Text(`document.querySelector("#related").textContent`), "0.700008 swrite n1")

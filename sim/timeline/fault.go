@@ -44,11 +44,10 @@ func faultsOf(in *Input) []fault {
 
 func faultOf(p *plan.Plan, e *trace.Event, i int) fault {
 	f := fault{Kind: clean(e.What), Node: e.Node, Client: e.Client, From: i, To: -1, Says: clean(e.Text)}
-	n := e.Number("number")
-	if n >= uint64(len(p.Faults)) || string(p.Faults[n].Do) != e.What {
+	planned := plannedFault(p, e)
+	if planned == nil {
 		return f
 	}
-	planned := &p.Faults[n]
 	if !planned.Do.IsUser() { // whose event has the line of the user's code
 		f.Says = clean(describe(planned))
 	}
@@ -56,6 +55,15 @@ func faultOf(p *plan.Plan, e *trace.Event, i int) fault {
 		f.Until = e.At + max(int64(planned.For), 1)
 	}
 	return f
+}
+
+// plannedFault returns the plan's fault that an event begins, or nil.
+func plannedFault(p *plan.Plan, e *trace.Event) *plan.Fault {
+	n := e.Number("number")
+	if n >= uint64(len(p.Faults)) || string(p.Faults[n].Do) != e.What {
+		return nil
+	}
+	return &p.Faults[n]
 }
 
 // describe describes a fault's parameters. It omits the node, which is known only when the fault

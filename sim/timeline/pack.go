@@ -92,9 +92,15 @@ func (t *stringTable) intern(s string) uint64 {
 }
 
 // clean truncates a text and makes it safe to display.
-func clean(s string) string {
-	if len(s) > textBytesMax {
-		s = strings.ToValidUTF8(s[:textBytesMax], "") + "…"
+func clean(s string) string { return cleanUpTo(s, textBytesMax) }
+
+// messageBytesMax bounds the failure's message and each sentence of its story. A message that
+// compares two responses may show their difference only near its end.
+const messageBytesMax = 2000
+
+func cleanUpTo(s string, bytesMax int) string {
+	if len(s) > bytesMax {
+		s = strings.ToValidUTF8(s[:bytesMax], "") + "…"
 	}
 	return human.Clean(s)
 }

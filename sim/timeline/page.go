@@ -34,7 +34,7 @@ var (
 	pages = page.New(page.Source{HTML: pageHTML, Style: pageCSS, Scripts: scripts,
 		Parts: []string{
 			"unpack", "time", "run", "state", "format", "filters", "lanes", "view", "painter", "arrows", "marks",
-			"requests", "gestures", "inspector", "list", "legend", "start",
+			"requests", "labels", "story", "gestures", "inspector", "list", "legend", "start",
 		}})
 )
 
@@ -43,6 +43,7 @@ type view struct {
 	Title, Word, Message, At string
 	Headline                 string
 	Standing                 page.Standing
+	Story                    []storyLine
 	Facts                    []fact
 	Replay, Report           string
 	Missing                  string
@@ -52,6 +53,9 @@ type view struct {
 
 // fact is a labelled figure in the page's header.
 type fact struct{ Name, Value string }
+
+// storyLine is a sentence of the story, as the page lists it.
+type storyLine struct{ At, Text string }
 
 // Write writes the timeline of a run as an HTML page.
 func Write(w io.Writer, in *Input) error {
@@ -93,6 +97,9 @@ func viewOf(in *Input, r *record) view {
 		v.Headline = "Your test failed"
 	default:
 		v.Headline = "The check “" + v.Word + "” failed"
+	}
+	for _, s := range r.Story {
+		v.Story = append(v.Story, storyLine{seconds(s.At), s.Text})
 	}
 	if in.Missing > 0 {
 		v.Missing = fmt.Sprintf(

@@ -18,6 +18,7 @@ type record struct {
 	ClientNames        map[int]string  `json:"clientNames"` // of those that have a name
 	Background         []string        `json:"background"`  // the plan's background faults
 	Related            related         `json:"related"`
+	Story              []Sentence      `json:"story"`
 	Safety             int64           `json:"safety"` // nanoseconds
 	Count              int             `json:"count"`  // of events
 	Missing            uint64          `json:"missing"`
@@ -44,6 +45,8 @@ type operation struct {
 	Outcome string `json:"outcome"` // done, refused, unknown or condition failed
 	Call    string `json:"call"`
 	Result  string `json:"result"`
+
+	recorded *history.Operation // nil if the history lacks the call
 }
 
 // failure is the run's failure.
@@ -97,7 +100,9 @@ func summaryOf(in *Input) *record {
 	}
 	r.Faults = faultsOf(in)
 	r.Failure = failureOf(in)
-	r.Related = relatedTo(in, r)
+	x := newRelator(in)
+	r.Related = x.find(r)
+	r.Story = storyOf(x, r)
 	return r
 }
 
@@ -116,7 +121,7 @@ func failureOf(in *Input) *failure {
 	if in.Failure == nil {
 		return nil
 	}
-	f := &failure{clean(in.Failure.Kind), clean(in.Failure.Message), in.Failure.At, -1}
+	f := &failure{clean(in.Failure.Kind), cleanUpTo(in.Failure.Message, messageBytesMax), in.Failure.At, -1}
 	for i := range in.Events {
 		if in.Events[i].Kind == trace.Fail {
 			f.Event, f.At = i, in.Events[i].At
@@ -172,6 +177,7 @@ var outcomeNames = [...]string{
 }
 
 func (o *operation) addHistoryDetails(h *history.Operation) {
+	o.recorded = h
 	o.Call, o.Result = clean(h.Call()), clean(h.Result())
 	if int(h.Outcome) < len(outcomeNames) {
 		o.Outcome = outcomeNames[h.Outcome]
@@ -236,7 +242,11 @@ func contradictionsOf(v *verdict.Result, places map[int32]int) []contradiction {
 			return
 		}
 		c := contradiction{Sentence: clean(x.Sentence), Operations: []int{}, Card: card}
-		for _, index := range x.Operations {
+		operations := x.Operations
+		if x.Stuck != nil { // the others are merely concurrent with it
+			operations = []int32{x.Stuck.Operation}
+		}
+		for _, index := range operations {
 			if p, ok := places[index]; ok {
 				c.Operations = append(c.Operations, p)
 			} else {

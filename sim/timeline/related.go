@@ -54,13 +54,17 @@ type relator struct {
 	calls map[operationID]bool
 }
 
-// relatedTo returns the events that are related to the run's failure. r holds the operations and
-// the contradictions.
-func relatedTo(in *Input, r *record) related {
-	x := relator{
+func newRelator(in *Input) *relator {
+	return &relator{
 		in: in, subjects: map[int]bool{}, context: map[int]bool{}, requests: map[uint64]bool{},
 		calls: map[operationID]bool{},
 	}
+}
+
+// find returns the events that are related to the run's failure. r holds the operations and the
+// contradictions.
+func (x *relator) find(r *record) related {
+	in := x.in
 	if f := in.Failure; f != nil && f.Kind == userCheck {
 		x.findUserEvents()
 	} else if f != nil && f.Kind != linearizabilityCheck {

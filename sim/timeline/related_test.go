@@ -33,7 +33,6 @@ func TestWhatAMessageNames(t *testing.T) {
 // forwardedWrite returns a run that fails with a message, after the client alice has sent a write
 // to n2 in two attempts, and another client a write to n1.
 func forwardedWrite(message string) *Input {
-	type numbers = [trace.NumbersMax]uint64
 	const ms = int64(1e6)
 	p := smallPlan()
 	p.Nodes, p.Clients.Count = 3, 2
@@ -71,7 +70,6 @@ func TestWhatIsRelated(t *testing.T) {
 }
 
 func TestTheLeaderOfANamedEntryIsRelated(t *testing.T) {
-	type numbers = [trace.NumbersMax]uint64
 	in := forwardedWrite("n3 lacks entry 8")
 	in.Events[1] = trace.Event{At: 1, Kind: trace.Role, Node: 1, What: "leader", Numbers: numbers{2}}
 	in.Events[12] = trace.Event{At: 5007e6, Kind: trace.State, Node: 1, Numbers: numbers{2, 1, 7}}
@@ -81,7 +79,6 @@ func TestTheLeaderOfANamedEntryIsRelated(t *testing.T) {
 }
 
 func TestThePageOpensOnTheHandOverToAnotherLeader(t *testing.T) {
-	type numbers = [trace.NumbersMax]uint64
 	in := forwardedWrite("n3 lacks entry 8")
 	in.Events[2] = trace.Event{At: 4900e6, Kind: trace.Send, Node: 3, Peer: 1, What: "MsgTimeoutNow", Numbers: numbers{1}}
 	in.Events[3] = trace.Event{At: 4950e6, Kind: trace.Role, Node: 1, What: "candidate", Numbers: numbers{2}}

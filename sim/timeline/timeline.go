@@ -1,6 +1,6 @@
 // Package timeline renders a simulated run as one self-contained HTML page. The page has a lane for
 // each node and client, arrows for messages, marks for disk operations, faults and snapshots, and
-// each node's state at any event.
+// each node's state at any event. The page of a failed run begins with its Story.
 //
 // Start with Collector, which stores the events during a run, and Write. The page loads no external
 // resources. Its data is packed into columns and compressed: pack.go documents the format, and

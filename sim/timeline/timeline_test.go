@@ -241,13 +241,14 @@ func contradictoryInput() *Input {
 }
 
 func TestCallsAreJoinedWithTheHistory(t *testing.T) {
-	r, _ := recordOf(contradictoryInput())
+	in := contradictoryInput()
+	r, _ := recordOf(in)
 	require.Equal(t, []operation{
 		{Number: 1, Client: 1, Action: "put", Key: "k1", Invoke: 0, Return: 1, Outcome: "done", Call: "put v1",
-			Result: "done"},
+			Result: "done", recorded: &in.History.Operations[0]},
 		{Number: 2, Client: 2, Action: "transfer", Invoke: 2, Return: 5, Outcome: "refused", Result: "no leader"},
 		{Number: 3, Client: 2, Action: "get", Key: "k1", Invoke: 3, Return: 4, Outcome: "done", Call: "get",
-			Result: "absent"},
+			Result: "absent", recorded: &in.History.Operations[1]},
 	}, r.Operations)
 	require.Equal(t, []contradiction{{Sentence: "the get misses v1", Operations: []int{0, 2}, Card: 2, Left: 1}},
 		r.Contradictions)

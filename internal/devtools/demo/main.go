@@ -136,20 +136,15 @@ func shrink(seed uint64) (dir string, faults int, _ error) {
 		From, To planSize
 		Dir      string
 		Message  string `json:"shrunk_message"`
+		Story    []struct{ Text string }
 	}
 	if err := runJSON(&r, plantedBinary, "sim", "shrink", fmt.Sprint(seed), "--out", outDir); err != nil {
 		return "", 0, err
 	}
-	printIndented("Of %s, the bug needs only %s:", r.From, r.To)
-	text, err := os.ReadFile(filepath.Join(r.Dir, fleet.PlanName))
-	if err != nil {
-		return "", 0, err
+	printIndented("Of %s, the bug needs only %s. This is what happens:", r.From, r.To)
+	for i, s := range r.Story {
+		printIndented("  (%d) %s", i+1, s.Text)
 	}
-	_, lists, _ := strings.Cut(string(text), "\nfaults:")
-	for line := range strings.SplitSeq(strings.TrimSpace("faults:"+lists), "\n") {
-		printIndented("%s", line)
-	}
-	printIndented("(Operation number 1 writes v1, and so on. The deposed node is the old leader.)")
 	printIndented("The result: %s.", r.Message)
 	return r.Dir, r.To.faults(), nil
 }

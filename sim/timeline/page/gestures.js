@@ -39,7 +39,8 @@ class Gestures {
     if (!h) return hideTip();
     const {i} = h, lines = [stamp(at[i])];
     if (h.message) lines.push(fateOf(h.message));
-    if (h.operation) tipAt(event.clientX, event.clientY, [callOf(h.operation) + " → " + resultOf(h.operation), clientName(h.operation.client) + ", operation " + h.operation.number, lastedOf(h.operation)]);
+    if (h.sentence) tipAt(event.clientX, event.clientY, [h.sentence.text, stamp(h.sentence.at)]);
+    else if (h.operation) tipAt(event.clientX, event.clientY, [callOf(h.operation) + " → " + resultOf(h.operation), clientName(h.operation.client) + ", operation " + h.operation.number, lastedOf(h.operation)]);
     else if (h.fault) tipAt(event.clientX, event.clientY, [faultName(h.fault), h.fault.says, stamp(h.fault.at) + " to " + (h.fault.end === Infinity ? "the end" : stamp(h.fault.end))]);
     else tipAt(event.clientX, event.clientY, [says(i), ...lines]);
   }
@@ -77,6 +78,7 @@ class Gestures {
     hideTip();
     const h = this.hit(event, canvas);
     this.v.canvas.focus({preventScroll: true});
+    if (h?.sentence) return this.v.story.choose(h.sentence);
     if (h) return this.v.look(h.i);
     this.nearest(event, canvas);
   }
@@ -119,7 +121,7 @@ class Gestures {
   // pageKey handles the keys that work everywhere except in text fields.
   pageKey(event) {
     if (event.ctrlKey || event.metaKey || event.altKey || /^(INPUT|SELECT|TEXTAREA)$/.test(event.target.tagName)) return;
-    const act = {"/": () => this.v.filters.search.focus(), v: () => this.v.toFailure(), "?": openLegend}[event.key];
+    const act = {"/": () => { this.v.fold(false); this.v.filters.search.focus(); }, v: () => this.v.toFailure(), "?": openLegend}[event.key];
     if (!act) return;
     event.preventDefault();
     act();

@@ -1,6 +1,6 @@
 // The layout of the lanes of nodes and clients, from top to bottom.
 
-const NODE_LEAST = 44, NODE_MOST = 78, ROW_LEAST = 9, ROW_MOST = 14, CLIENT_GAP = 3;
+const NODE_LEAST = 50, NODE_MOST = 78, ROW_LEAST = 9, ROW_MOST = 14, CLIENT_GAP = 3;
 const LOG_HIGH = 13; // the row for the lines that a client logs
 const FAULTS_HIGH = 62, FAULT_LEAST = 4, FAULT_MOST = 12;
 const BAR = 14, TERM = 3, BAR_TOP = 6; // a node's bar: its role, and below it its term
@@ -72,6 +72,7 @@ class Lanes {
   }
 
   nodeTop(n) { return (n - 1) * this.nodeHigh; }
+  entryRow(n) { return this.nodeTop(n) + DISK_TOP + DISK + 8; }
   clientTop(c) { return this.clients[c - 1] ? this.clients[c - 1].top : 0; }
   rowTop(o) { return this.clientTop(o.client) + (this.clients[o.client - 1]?.places.get(o.row) || 0) * this.rowHigh; }
   clientHigh(c) { return Math.max(Math.max(c.used.length, 1) * this.rowHigh, 12) + (c.logs ? LOG_HIGH : 0); }

@@ -6,7 +6,6 @@ class Marks {
 
   draw(g) {
     this.covered = new Map(); // by kind of mark and lane: the last pixel drawn
-    this.free = new Map();    // by lane: where the last label ends
     const [from, past] = this.p.range, {passes} = this.v.filters;
     const by = {[K.disk]: this.disk, [K.snapshot]: this.snapshot, [K.raft]: this.raft, [K.apply]: this.apply, [K.start]: this.begins, [K.crash]: this.ends, [K.exit]: this.ends};
     this.p.clip(g, () => {
@@ -50,10 +49,8 @@ class Marks {
     g.beginPath();
     for (const [a, b] of [[0, -6], [6, 0], [0, 6], [-6, 0]]) g.lineTo(x + a, y + b);
     g.fill();
-    const label = whatOf(i) + " " + amount(numberOf(i, "index")), free = this.free.get(node[i]) || 0;
-    if (this.v.grain() > 3e6 || x < free) return;
-    this.p.text(g, label, x + 8, y + 4, this.paint.snapshot, "600 10px " + this.paint.sans);
-    this.free.set(node[i], x + 14 + label.length * 5.6);
+    const label = whatOf(i) + " " + amount(numberOf(i, "index"));
+    if (this.v.grain() <= 3e6) this.p.labels.add(g, label, x + 8, y, {font: "600 10px " + this.paint.sans, colour: this.paint.snapshot, ground: this.paint.surface, shift: 0});
   }
 
   raft(g, i, x, top) {

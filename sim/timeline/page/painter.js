@@ -43,13 +43,16 @@ class Painter {
     this.drawOverview(this.fit(v.overview, v.wide, OVERVIEW));
     this.drawHead(this.fit(v.head, v.wide, this.headHigh));
     const g = this.fit(v.canvas, v.wide, room);
-    if (this.isFresh(room)) this.hits = this.kept.hits;
-    else this.kept = {...this.paintLanes(room), hits: this.hits};
+    if (!this.isFresh(room)) this.kept = {...this.paintLanes(room), hits: this.hits};
+    this.hits = [...this.kept.hits];
     g.drawImage(this.base, 0, 0, v.wide, room);
     g.translate(0, -v.scrolled);
     this.clip(g, () => {
-      new Arrows(this).drawCurrent(g);
+      if (!v.folded) new Arrows(this).drawCurrent(g);
       this.drawCursor(g, 0, Math.max(v.lanes.total, room) + v.scrolled);
+      this.labels.draw(g);
+      for (const {o, x, y} of this.pins) this.badge(g, o.pins[0].number, x, y, PIN, this.paint.bad);
+      for (let n = 1; n <= record.nodes; n++) v.story.draw(g, n, v.lanes.entryRow(n), this.hits);
     });
     const below = v.lanes.total - room - v.scrolled;
     if (below > 6) this.drawScrollHint(g, room + v.scrolled);
@@ -59,7 +62,7 @@ class Painter {
   // drawScrollHint shows a hint if there are more lanes than fit in the window.
   drawScrollHint(g, bottom) {
     g.fillStyle = this.paint.surface;
-    g.fillRect(0, bottom - 15, this.v.gutter() - 2, 15);
+    g.fillRect(0, bottom - 15, this.v.wide, 15);
     this.text(g, "▾ more", 6, bottom - 4, this.paint.accent, "600 10.5px " + this.paint.sans);
   }
 
@@ -75,6 +78,7 @@ class Painter {
     const {v} = this, g = this.fit(this.base, v.wide, room);
     g.translate(0, -v.scrolled);
     this.range = [placeAt(v.from), placeAt(v.to + 1)];
+    this.reserveNumbers();
     this.drawBehind(g);
     for (let n = 1; n <= record.nodes; n++) this.drawNode(g, n);
     this.clip(g, () => new Requests(this).highlight(g));
@@ -86,9 +90,19 @@ class Painter {
     return drawn;
   }
 
+  // reserveNumbers keeps labels away from the numbers of the story, and from those that the
+  // linearizability report gives to calls. A folded page has only the story's.
+  reserveNumbers() {
+    const {v} = this, {lanes} = v;
+    this.labels = new Labels(this);
+    this.pins = v.folded ? [] : operations.filter(o => o.pins.length).map(o => ({o, x: v.x(o.from), y: lanes.rowTop(o) + lanes.rowHigh / 2 - 1}));
+    for (const {x, y} of this.pins) this.labels.reserve(x, y, PIN);
+    for (let n = 1; n <= record.nodes; n++) for (const {x} of v.story.badges(n)) this.labels.reserve(x, lanes.entryRow(n), BADGE);
+  }
+
   // sizeHead sets the heights of the overview and the header. The lanes share the rest.
   sizeHead() {
-    this.headHigh = AXIS + PROBES + this.v.lanes.faultsHigh;
+    this.headHigh = AXIS + PROBES + this.v.lanes.faultsHigh + (this.v.story.sentences.some(s => !s.lane) ? STORY_ROW : 0);
     this.v.overview.style.height = OVERVIEW + "px";
     this.v.head.style.height = this.headHigh + "px";
   }
@@ -110,6 +124,9 @@ class Painter {
     g.fillText(text, x, y);
     g.textAlign = "left";
   }
+  // tint returns a lighter colour that is opaque, so that no line shows through the text on it.
+  tint(colour, percent) { return `color-mix(in srgb, ${colour} ${percent}%, ${this.paint.surface})`; }
+  spanColour(span) { return this.tint(this.paint[span.role] || this.paint.follower, span.term % 2 ? 78 : 100); }
   termColour(term) { return this.terms[((term % this.terms.length) + this.terms.length) % this.terms.length]; }
 
   // The overview shows the entire run: roles, faults, event density, and the view as a window.
@@ -168,7 +185,7 @@ class Painter {
   drawHead(g) {
     const {v, paint} = this;
     this.text(g, "time", 8, 14, paint.soft, "11.5px " + paint.sans);
-    if (ofKind[K.probe].some(i => at[i] >= v.from && at[i] <= v.to && at[i] !== at[failed] && v.filters.passes[i])) this.text(g, "probes", 8, AXIS + 11, paint.soft, "11.5px " + paint.sans);
+    if (!v.folded && ofKind[K.probe].some(i => at[i] >= v.from && at[i] <= v.to && at[i] !== at[failed] && v.filters.passes[i])) this.text(g, "probes", 8, AXIS + 11, paint.soft, "11.5px " + paint.sans);
     if (faults.length) this.text(g, "faults", 8, AXIS + PROBES + 11, paint.fault, "600 11.5px " + paint.sans);
     g.fillStyle = paint.rule;
     g.fillRect(0, AXIS - .5, v.wide, 1);
@@ -178,9 +195,10 @@ class Painter {
         g.fillRect(v.x(tick.t), AXIS - 5, 1, 5);
         if (v.x(tick.t) + tick.text.length * 7 < v.right()) this.text(g, tick.text, v.x(tick.t) + 4, 14, paint.soft, "11.5px " + paint.sans);
       }
+      this.drawCursor(g, AXIS, this.headHigh);
       this.drawFaults(g);
       this.drawProbes(g);
-      this.drawCursor(g, AXIS, this.headHigh);
+      v.story.draw(g, 0, this.headHigh - STORY_ROW / 2 - 2, this.headHits);
     });
   }
 
@@ -189,10 +207,9 @@ class Painter {
     for (const f of faults) {
       if (f.at > v.to || f.end < v.from) continue;
       const a = Math.max(v.x(f.at), v.gutter() - 4), b = Math.max(a + 2.5, Math.min(v.x(f.end), v.right() + 4)), top = AXIS + PROBES + 1 + of.get(f.row) * high;
-      g.fillStyle = paint.fault;
-      g.globalAlpha = v.filters.passes[f.from] ? .3 : .08;
+      g.fillStyle = this.tint(paint.fault, v.filters.passes[f.from] ? 30 : 8);
       g.fillRect(a, top, b - a, high - 1);
-      g.globalAlpha = 1;
+      g.fillStyle = paint.fault;
       g.fillRect(a, top, 2, high - 1);
       this.headHits.push({x0: a - 2, x1: b + 2, y0: top, y1: top + high, i: f.from, fault: f});
       const label = faultName(f) + (f.says ? ": " + f.says : "");
@@ -202,25 +219,32 @@ class Painter {
 
   // inside writes as much of a text as fits.
   inside(g, text, x, y, wide, colour, font) {
+    this.text(g, this.shorten(g, text, wide, font), x, y, colour, font);
+  }
+
+  shorten(g, text, wide, font) {
     g.font = font;
-    const fits = Math.floor(wide / 5.7);
-    if (fits < 2) return;
-    this.text(g, text.length > fits ? text.slice(0, fits - 1) + "…" : text, x, y, colour, font);
+    const fits = Math.floor(text.length * wide / g.measureText(text).width);
+    if (fits >= text.length) return text;
+    return fits < 3 ? "" : text.slice(0, fits - 2) + "…";
   }
 
   drawProbes(g) {
     const {v, paint} = this, [from, past] = [placeAt(v.from), placeAt(v.to + 1)];
     let covered = -1;
     for (let i = from; i < past; i++) {
-      if (kind[i] !== K.probe || !v.filters.passes[i]) continue;
+      if (v.folded || kind[i] !== K.probe || !v.filters.passes[i]) continue;
       const x = v.x(at[i]);
       if (x > covered) this.star(g, x, AXIS + PROBES / 2, 4.5, paint.good);
       covered = Math.max(covered, x + 1);
       this.headHits.push({x0: x - 5, x1: x + 5, y0: AXIS, y1: AXIS + PROBES, i});
     }
-    if (record.safety >= v.from && record.safety <= v.to && record.safety <= end) this.text(g, "│ faults end; the cluster must recover", v.x(record.safety), AXIS + 11, paint.soft, "10.5px " + paint.sans);
-    if (failed < 0) return;
     const x = v.x(at[failed]), label = "✕ check failed", wide = label.length * 6.6 + 10, left = x + wide > v.right() ? x - wide : x;
+    const isInView = x >= v.gutter() && x <= v.right(), labels = new Labels(this);
+    if (isInView) labels.reserve(left + wide / 2, AXIS + 7, wide / 2);
+    if (record.safety <= end) labels.add(g, "faults end; the cluster must recover", v.x(record.safety) + 4, AXIS + 7, {font: "10.5px " + paint.sans, colour: paint.soft, ground: paint.surface, shift: 0});
+    labels.draw(g);
+    if (!isInView) return;
     g.fillStyle = paint.bad;
     g.fillRect(left, AXIS, wide, PROBES);
     this.text(g, label, left + 5, AXIS + 11, paint.surface, "700 11px " + paint.sans);
@@ -270,10 +294,8 @@ class Painter {
   // and the term as a strip below it.
   drawSpan(g, span, top) {
     const {paint} = this, [a, b] = this.reach(span), isDown = span.role === "down" || span.role === "exited";
-    g.fillStyle = paint[span.role] || paint.follower;
-    g.globalAlpha = !isDown && span.term % 2 ? .78 : 1;
+    g.fillStyle = isDown ? paint[span.role] : this.spanColour(span);
     g.fillRect(a, top, b - a, BAR);
-    g.globalAlpha = 1;
     if (isDown) return this.hatch(g, a, b, top, paint.bad);
     g.fillStyle = this.termColour(span.term);
     g.fillRect(a, top + BAR, b - a, TERM);
@@ -289,13 +311,8 @@ class Painter {
   nameSpan(g, span, top) {
     const {paint} = this, [a, b] = this.reach(span), isDown = span.role === "down" || span.role === "exited", left = a + (kind[span.i] === K.start ? 13 : isDown ? 9 : 4), wide = b - left;
     const text = isDown ? span.role : wide > 12 * 6 + span.role.length * 5.7 ? span.role + " · term " + span.term : wide > 42 ? "term " + span.term : String(span.term);
-    if (wide < text.length * 5.8) return;
-    g.font = "600 11px " + paint.sans;
-    g.fillStyle = isDown ? paint.surface : paint[span.role] || paint.follower;
-    g.globalAlpha = .85;
-    g.fillRect(left - 2, top + 1, g.measureText(text).width + 4, BAR - 2);
-    g.globalAlpha = 1;
-    this.text(g, text, left, top + 11, isDown ? paint.bad : paint[span.role === "leader" ? "leader-ink" : "follower-ink"], "600 11px " + paint.sans);
+    const colour = isDown ? paint.bad : paint[span.role === "leader" ? "leader-ink" : "follower-ink"], ground = isDown ? paint.surface : this.spanColour(span);
+    this.labels.add(g, text, left, top + BAR / 2, {font: "600 11px " + paint.sans, colour, ground, shift: Infinity, limit: b});
   }
 
   hatch(g, a, b, top, colour) {
@@ -321,7 +338,7 @@ class Painter {
       g.globalAlpha = .72;
       g.fillRect(a, top + 3, b - a, BAR - 6);
       g.globalAlpha = 1;
-      this.inside(g, "paused", a + 4, top + 10.5, b - a - 5, paint.open, "650 10.5px " + paint.sans);
+      if (b - a > 60) this.labels.add(g, "paused", b - 12, top + BAR / 2, {font: "650 10.5px " + paint.sans, colour: paint.open, ground: paint.surface, direction: -1});
     }
   }
 
@@ -369,11 +386,16 @@ class Painter {
     if (!isFull && o.outcome !== "unknown" && b - a >= 4) this.outline(g, a, b, top, high, colour, o.outcome === "refused" ? [2, 2] : [4, 2.5]);
     const left = Math.max(a + (o.pins.length ? PIN + 2 : 3), v.gutter() + 3); // after the number, and in view
     const label = () => callOf(o) + (o.call || o.outcome !== "done" ? " → " + resultOf(o) : "");
-    if (o.pins.length && b - left < PINNED_LABEL) this.inside(g, label(), Math.max(b, a + PIN) + 5, top + high - 2, 160, paint.bad, "700 11px " + paint.mono);
-    else if (b - left > 11 && high > 8) this.inside(g, label(), left, top + high - 2, b - left - 1, isFull ? paint["write-ink"] : paint.ink, "10px " + paint.mono);
+    const y = top + high / 2;
+    if (o.pins.length && b - left < PINNED_LABEL) {
+      const style = {font: "700 11px " + paint.mono, colour: paint.bad, ground: paint.surface}, text = this.shorten(g, label(), 160, style.font);
+      if (!this.labels.add(g, text, b + PIN + 4, y, style)) this.labels.add(g, text, a - PIN - 4, y, {...style, direction: -1});
+    } else if (b - left > 18 && high > 8) {
+      const font = "10px " + paint.mono, text = this.shorten(g, label(), Math.min(b, v.right()) - left - 2, font);
+      this.labels.add(g, text, left, y, {font, colour: isFull ? paint["write-ink"] : paint.ink, ground: isFull && passes ? colour : null, limit: b});
+    }
     g.globalAlpha = 1;
     this.hits.push({x0: a - 1, x1: b + 1, y0: top, y1: top + high, i: o.invoke, operation: o});
-    if (o.pins.length) this.pin(g, o, a, top + high / 2);
   }
 
   outline(g, a, b, top, high, colour, dash) {
@@ -384,14 +406,12 @@ class Painter {
     g.setLineDash([]);
   }
 
-  // pin numbers an operation of a contradiction, as the linearizability report does.
-  pin(g, o, x, y) {
-    const {paint} = this;
-    g.fillStyle = paint.bad;
+  badge(g, number, x, y, radius, colour) {
+    g.fillStyle = colour;
     g.beginPath();
-    g.arc(x, y, PIN, 0, 7);
+    g.arc(x, y, radius, 0, 7);
     g.fill();
-    this.text(g, String(o.pins[0].number), x, y + 3.5, paint.surface, "700 10px " + paint.sans, "center");
+    this.text(g, String(number), x, y + 3.5, this.paint.surface, "700 10px " + this.paint.sans, "center");
   }
 
   drawCursor(g, top, bottom) {
@@ -408,7 +428,8 @@ class Painter {
       g.setLineDash([]);
     };
     line(record.safety <= end ? record.safety : -1, paint.line, 1, [3, 3]);
-    if (v.current >= 0) line(at[v.current], paint.focus, 1.25, []);
+    v.story.highlight(g, top, bottom);
+    if (v.current >= 0 && !v.folded) line(at[v.current], paint.focus, 1.25, []);
     if (failed >= 0) line(at[failed], paint.bad, 2.5, []); // last, so that it stays red
   }
 }

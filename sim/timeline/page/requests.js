@@ -34,7 +34,7 @@ class Requests {
       }
       // These related events have a halo as their mark, and need a label.
       const captions = related.events.filter(i => i >= from && i < past && passes[i] && CAPTIONS[nameOf(i)] && this.middle(i) >= 0 && (kind[i] !== K.send || whatOf(i) === "MsgTimeoutNow"));
-      this.drawLabels(g, [...marks, ...captions.map(i => ({i, x: v.x(at[i]), y: kind[i] === K.disk ? this.middle(i) : this.entryRow(node[i])}))]);
+      this.drawLabels(g, [...marks, ...captions.map(i => ({i, x: v.x(at[i]), y: kind[i] === K.disk ? this.middle(i) : this.v.lanes.entryRow(node[i])}))]);
       for (const {act, i, x, y} of marks) act.call(this, g, i, x, y);
     });
   }
@@ -43,11 +43,9 @@ class Requests {
   middle(i) {
     const {lanes} = this.v, c = lanes.clients[client[i] - 1], o = operations[operationOf[i]];
     if (node[i] > record.nodes || !node[i] && !c) return -1;
-    if (node[i]) return kind[i] === K.entry || kind[i] === K.expire ? this.entryRow(node[i]) : lanes.nodeTop(node[i]) + (kind[i] === K.disk ? DISK_TOP + DISK / 2 : BAR_TOP + BAR / 2);
+    if (node[i]) return kind[i] === K.entry || kind[i] === K.expire ? this.v.lanes.entryRow(node[i]) : lanes.nodeTop(node[i]) + (kind[i] === K.disk ? DISK_TOP + DISK / 2 : BAR_TOP + BAR / 2);
     return kind[i] === K.log ? c.top + lanes.clientHigh(c) - LOG_HIGH / 2 : (o ? lanes.rowTop(o) : c.top) + lanes.rowHigh / 2;
   }
-
-  entryRow(n) { return this.v.lanes.nodeTop(n) + DISK_TOP + DISK + 5; }
 
   label(i) { return CAPTIONS[nameOf(i)] ? CAPTIONS[nameOf(i)](i) : kind[i] === K.entry ? (isRelated[i] ? "entry " : "") + numberOf(i, "index") + ": " + textOf(i) : kind[i] === K.log ? textOf(i) : "deadline" + (client[i] ? " of " + clientName(client[i]) : ""); }
 
@@ -80,20 +78,15 @@ class Requests {
   // drawLabels writes the labels that have room, those of related events first. A label that would
   // leave the view or cross the failure's line goes to the left.
   drawLabels(g, marks) {
-    const {paint} = this, taken = new Map(); // by height: the spans that have a label
-    g.font = "10px " + paint.mono;
+    const {paint, v} = this, line = v.x(at[failed]);
     for (const {i, x, y} of marks.sort((a, b) => isRelated[b.i] - isRelated[a.i] || (isRelated[a.i] ? b.i - a.i : a.i - b.i))) {
-      const text = this.label(i), short = text.length > LABEL_MAX ? text.slice(0, LABEL_MAX - 1) + "…" : text, wide = short.length * 6.1, spans = taken.get(y) || [];
-      if (!isRelated[i] && kind[i] !== K.log && this.v.grain() > 1e6) continue;
-      const line = this.v.x(at[failed]), sides = [x + 6, x - 6 - wide];
-      const left = (x + 6 < line && line < x + 6 + wide ? sides.reverse() : sides).find(a => a >= this.v.gutter() && a + wide <= this.v.right() && spans.every(([from, to]) => a > to + 8 || a + wide + 8 < from));
-      if (left === undefined) continue;
-      taken.set(y, [...spans, [left, left + wide]]);
-      g.fillStyle = paint.surface;
-      g.globalAlpha = .8;
-      g.fillRect(left - 1, y - 5.5, wide + 2, 11);
-      g.globalAlpha = 1;
-      this.p.text(g, short, left, y + 3.5, isRelated[i] || kind[i] === K.log ? paint.ink : paint.soft, "10px " + paint.mono);
+      const isMinor = !isRelated[i] && kind[i] !== K.log;
+      if (isMinor && v.grain() > 1e6) continue;
+      if (v.folded && !record.story.some(s => s.events.includes(i))) continue;
+      const text = this.label(i), short = text.length > LABEL_MAX ? text.slice(0, LABEL_MAX - 1) + "…" : text;
+      const style = {font: "10px " + paint.mono, colour: isMinor ? paint.soft : paint.ink, ground: paint.surface};
+      const crossesLine = x + 6 < line && line < x + 6 + short.length * 6.1;
+      (crossesLine ? [-1, 1] : [1, -1]).some(direction => this.p.labels.add(g, short, x + 6 * direction, y, {...style, direction}));
     }
   }
 
@@ -147,6 +140,7 @@ class Requests {
       g.beginPath();
       g.arc(x, y, 8, 0, 7);
       g.fill();
+      if (node[i]) this.p.labels.reserve(x, y, 8);
       this.p.hits.push({x0: x - 6, x1: x + 6, y0: y - 6, y1: y + 6, i});
     }
     for (const o of calls) {

@@ -13,10 +13,6 @@ function follow(view) {
   return true;
 }
 
-// isOfHistory is set if the linearizability checker found the failure, which is then not at the end
-// of the run.
-const isOfHistory = () => record.contradictions.some(x => x.operations.length) && (!failure || failure.kind === "linearizability");
-
 function start() {
   document.body.append(legend);
   const host = document.getElementById("main");
@@ -29,8 +25,11 @@ function start() {
   document.getElementById("legend-open").addEventListener("click", openLegend);
   const goFailure = document.getElementById("go-failure");
   if (goFailure) goFailure.addEventListener("click", () => view.toFailure());
-  if (related.to > related.from && !related.events.some(i => familyOf(whatOf(i)) === "beat")) view.filters.hideBeats();
-  if (!follow(view)) isOfHistory() ? view.toContradiction(record.contradictions.find(x => x.operations.length)) : failed >= 0 ? view.toFailure() : view.look(0);
+  document.getElementById("unfold")?.addEventListener("click", () => view.fold(!view.folded));
+  const {story} = record;
+  if (story.length && !story.some(s => s.events.some(i => familyOf(whatOf(i)) === "beat"))) view.filters.hideBeats();
+  view.select(story.length ? story.at(-1).events[0] : 0);
+  if (!follow(view) && story.length) view.story.fit();
   addEventListener("hashchange", () => follow(view));
   new ResizeObserver(() => { view.list.draw(); view.draw(); }).observe(view.scroller);
   onSchemeChange(() => { view.painter.readColours(); view.schedule(); });

@@ -11,11 +11,12 @@ const GUTTER = Object.keys(record.clientNames).length ? 136 : 84; // pixels for 
 class View {
   constructor(host) {
     Object.assign(this, {current: -1, queued: false, frames: 0, wide: 0, scrolled: 0, listeners: []});
-    this.pad = Math.max(end * .008, (related.to - related.from) * .27);
+    this.pad = Math.max(end * .008, (related.to - related.from) * .27, record.story.length ? end * .14 : 0);
     Object.assign(this, {from: 0, to: Math.min(OPENING, end)});
     this.filters = new Filters(() => this.refilter());
     this.lanes = new Lanes();
     this.build(host);
+    this.story = new Story(this);
     this.painter = new Painter(this);
     this.inspector = new Inspector(this, this.side);
     this.list = new List(this, this.listed);
@@ -76,8 +77,23 @@ class View {
     this.show(t - (t - this.from) * factor, t + (this.to - t) * factor);
   }
 
-  // look selects an event, and moves the view if the event is outside it.
+  // A page with a story opens folded: without the filters, the list and the side panel.
+  get folded() { return document.body.classList.contains("folded"); }
+  fold(folded) {
+    if (folded === this.folded) return;
+    document.body.classList.toggle("folded", folded);
+    document.getElementById("unfold").setAttribute("aria-expanded", !folded);
+    this.refilter();
+  }
+
+  // look selects an event, and shows its details.
   look(i, centred) {
+    this.fold(false);
+    this.select(i, centred);
+  }
+
+  // select selects an event, and moves the view if the event is outside it.
+  select(i, centred) {
     if (i < 0 || i >= count) return;
     this.current = i;
     const length = this.to - this.from;
@@ -124,13 +140,6 @@ class View {
       this.look(failed);
     }
   }
-  // toContradiction shows all calls of a contradiction, and selects the last one that returned.
-  toContradiction(x) {
-    const list = x.operations.map(p => operations[p]), from = Math.min(...list.map(o => o.from)), to = Math.max(...list.map(o => o.to === Infinity ? o.from : o.to)), room = (to - from) * .15 + 1e6;
-    const last = list.reduce((a, b) => (b.return > a.return ? b : a));
-    this.show(from - room, to + room);
-    this.look(last.return < 0 ? last.invoke : last.return);
-  }
   toOperation(o) {
     const length = Math.max(this.to - this.from, (o.to === Infinity ? 0 : o.to - o.from) * 1.5);
     this.show(o.from - length * .3, o.from + length * .7);
@@ -162,6 +171,6 @@ class View {
     const crowd = inView === 0 ? "no messages in view" : arrows === inView ? `${plural(inView, "message")} in view, all as arrows`
       : `${amount(arrows)} of ${plural(inView, "message")} in view as arrows, ${rest.join(", ")} as density`;
     this.status.textContent = `${moment(Math.max(this.from, 0), length)} to ${moment(Math.min(this.to, end), length)} · ${which} · ${crowd}`;
-    Object.assign(this.canvas.dataset, {from: Math.round(this.from), to: Math.round(this.to), frames: this.frames, arrows, messages: inView, current: this.current, passing});
+    Object.assign(this.canvas.dataset, {from: Math.round(this.from), to: Math.round(this.to), frames: this.frames, arrows, messages: inView, current: this.current, passing, sentence: (this.story.pointed || this.story.chosen)?.number ?? 0});
   }
 }

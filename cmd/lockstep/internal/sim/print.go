@@ -183,6 +183,7 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	for _, f := range sum.Failures {
 		printFailure(out, what, f, s.shrinkCommand(s.Seed))
 		printRelated(out, f.Dir)
+		printStory(out, readStory(f.Dir))
 		return
 	}
 	out = terminal.NewWriter(out)

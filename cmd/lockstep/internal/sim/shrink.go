@@ -60,10 +60,13 @@ func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 		fmt.Fprintln(s.Out, "  this replaces the plan that was saved there before")
 	}
 	printRelated(s.Out, dir)
+	story := readStory(dir)
+	printStory(s.Out, story)
 	if s.JSON != "" {
 		if err := s.writeJSONValue(shrunkJSON{
 			buildVersion(), r.First.Seed, r.First.Failure.Kind, r.First.Failure.Message, r.Report.Failure.Message,
 			measurePlan(a.plan), measurePlan(r.Plan), r.Tries, r.Minimal, time.Since(started).Seconds(), replay, dir,
+			story,
 		}); err != nil {
 			return err
 		}
@@ -88,6 +91,8 @@ type shrunkJSON struct {
 	Wall    float64  `json:"wall_seconds"`
 	Replay  string   `json:"replay"`
 	Dir     string   `json:"dir"`
+	// Story says what happened in the run of the shrunk plan.
+	Story []sentence `json:"story"`
 }
 
 // planSize counts the faults, operations, clients and nodes of a simulated run, so that `sim

@@ -1,0 +1,210 @@
+package timeline
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/lockstepdb/lockstep/sim/trace"
+)
+
+// faultPhrases says what happens when a fault begins. A fault that waits for a disk operation "is
+// set to" act, because that operation may never come.
+var faultPhrases = map[plan.Kind]string{
+	plan.Partition:      "a network partition separates {groups}",
+	plan.Isolate:        "{node} is cut off from the other nodes",
+	plan.OneWay:         "the network drops what {node} sends to {peer}",
+	plan.Deaf:           "the network drops what {node} should get from {peer}",
+	plan.Ring:           "the network connects each node only to its nearest neighbours",
+	plan.Flap:           "{node} is cut off and reconnected about every {period}",
+	plan.Lose:           "the network drops {share} of the {message}messages from {node} to {peer}",
+	plan.Duplicate:      "the network delivers {share} of the messages twice",
+	plan.Replay:         "the network delivers {share} of the messages again later",
+	plan.Garble:         "the network adds a malformed copy to {share} of the messages",
+	plan.Slow:           "the messages to and from {node} are delayed by {latency}",
+	plan.Retransmit:     "{share} of the messages to and from {node} are delayed by {latency}",
+	plan.Narrow:         "the links of {node} are limited to {rate} bytes a second",
+	plan.MTU:            "the links of {node} drop appends, snapshots and forwarded requests above {bytes} bytes",
+	plan.CutAppend:      "the network drops the appends, acknowledgements and snapshots that {node} sends",
+	plan.CutForward:     "the connections for forwarding requests to and from {node} are cut",
+	plan.Clog:           "the network holds back what {node} sends to {peer}",
+	plan.ClientCut:      "{node} is cut off from the clients",
+	plan.Cancel:         "the callers of {share} of the requests give up early",
+	plan.BreakForward:   "the connection breaks for {share} of the replies to forwarded requests and snapshots",
+	plan.Crash:          "{node} loses power",
+	plan.CrashAll:       "the entire cluster loses power",
+	plan.Storm:          "{node} loses power about every {period}",
+	plan.Stop:           "{node} is asked to stop",
+	plan.Rolling:        "a rolling restart begins",
+	plan.Upgrade:        "{node} is asked to stop for an upgrade",
+	plan.Downgrade:      "{node} is asked to stop for a downgrade",
+	plan.Pause:          "{node} is paused",
+	plan.Busy:           "{node} gets no CPU time for its steps",
+	plan.Starve:         "{node} may run for only {share} of every {period}",
+	plan.Late:           "{share} of the nodes' wake-ups are delayed by up to {latency}",
+	plan.Suspend:        "the machine of {node} is suspended",
+	plan.Freeze:         "the virtual machine of {node} is frozen",
+	plan.CrashAt:        "{node} is set to lose power at its {operation}",
+	plan.ClientDies:     "client {client} restarts, and forgets its open calls",
+	plan.DiskSlow:       "the disk of {node} becomes slow",
+	plan.DiskPause:      "the disk of {node} stalls for {latency} of every {period}",
+	plan.DiskHang:       "the disk of {node} hangs",
+	plan.DiskError:      "{node} is set to get an I/O error at its {operation}",
+	plan.ShortWrite:     "{node} is set to get an I/O error in the middle of its {operation}",
+	plan.DiskFull:       "the disk of {node} is set to be full from its {operation} on",
+	plan.DiskLow:        "the disk of {node} runs low on space",
+	plan.DiskFluctuates: "the free disk space of {node} begins to fluctuate around its reserve",
+	plan.NoDescriptors:  "{node} runs out of file descriptors",
+	plan.SnapshotRots:   "the newest snapshot of {node} is corrupted",
+	plan.Wipe:           "{node} loses power and its data directory",
+	plan.Rot:            "{node} loses power, and its data directory is corrupted{part}",
+	plan.SwapDisks:      "{node} and another node lose power, and their files are swapped{part}",
+	plan.OldDirectory:   "{node} gets an earlier data directory back",
+	plan.Rewind:         "the data directory of {node} is copied, so that it can be set back when this fault ends",
+	plan.DamageFile:     "a file of {node} is set to be damaged{part} when this fault ends",
+	plan.Twin:           "{peer} is started with the configuration of {node} and an empty directory",
+	plan.SameID:         "{node} is set to reuse a raft id when it asks to be replaced",
+	plan.Drift:          "the clock of {node} begins to drift by up to {share}",
+	plan.ClockJump:      "the clock of {node} jumps ahead by {latency}",
+	plan.UserPause:      "{user} is paused {text}",
+	plan.UserCrash:      "{user} crashes {text}",
+	plan.UserCut:        "{user} is cut off {text}",
+}
+
+// faultSentences describes the latest faults: first those that last until the story ends, and
+// those of the nodes that the failure names.
+func (b *storyBuilder) faultSentences() (list []Sentence) {
+	rank := func(f fault) (r int) {
+		if b.isLasting(f) {
+			r++
+		}
+		if f.Client != 0 || slices.Contains(b.nodes, f.Node) {
+			r++
+		}
+		return r
+	}
+	faults := slices.DeleteFunc(slices.Clone(b.record.Faults), func(f fault) bool { return f.From >= len(b.events) })
+	slices.SortFunc(faults, func(f, g fault) int { return cmp.Or(rank(g)-rank(f), g.From-f.From) })
+	for _, f := range faults[:min(len(faults), sentencesMax)] {
+		text := b.describeFault(f.From)
+		if f.To >= 0 && f.To < len(b.events) {
+			text += "; the fault ends at " + seconds(b.events[f.To].At)
+		} else if f.To < 0 && f.Until == 0 && f.Kind != string(plan.Crash) {
+			// No event heals a crash, so the trace does not show whether one is permanent.
+			text += "; the fault is not healed"
+		}
+		list = append(list, *b.sentence(f.From, "%s", text))
+	}
+	return list
+}
+
+// isLasting reports whether a fault is still active when the story ends.
+func (b *storyBuilder) isLasting(f fault) bool {
+	if f.To >= 0 {
+		return f.To >= len(b.events)
+	}
+	return f.Until == 0 || f.Until >= b.events[len(b.events)-1].At
+}
+
+func (b *storyBuilder) countOmittedFaults(story []Sentence) (n int) {
+	for _, f := range b.record.Faults {
+		described := slices.ContainsFunc(story, func(s Sentence) bool { return s.Events[0] == f.From })
+		if f.From < len(b.events) && !described {
+			n++
+		}
+	}
+	return n
+}
+
+// describeFault fills in the phrase of the fault that event i begins.
+func (b *storyBuilder) describeFault(i int) string {
+	e := &b.events[i]
+	f := plannedFault(b.in.Plan, e)
+	if f == nil {
+		return "the fault " + e.What + " begins"
+	}
+	phrase, node, peer, part := faultPhrases[f.Do], "any node", "the other nodes", ""
+	if f.Do == plan.Rot && f.Part == plan.PartTail {
+		phrase = "{node} is set to lose power before its log is next synced, with the unsynced part corrupted"
+	}
+	if e.Node != 0 {
+		node = b.nodeAt(e.Node, i)
+	}
+	if f.Peer.Node() > 0 {
+		peer = nodeName(f.Peer)
+	}
+	if f.Part != "" {
+		part = " (" + cmp.Or(partNames[f.Part], f.Part) + ")"
+	}
+	return strings.NewReplacer(
+		"{node}", node, "{peer}", peer, "{part}", part, "{groups}", b.describeGroups(f.Groups, i),
+		"{share}", fmt.Sprintf("%g%%", float64(f.PPM)/10_000), "{message}", strings.TrimLeft(f.Message+" ", " "),
+		"{latency}", f.Latency.String(), "{period}", f.Period.String(), "{rate}", fmt.Sprint(f.Rate),
+		"{bytes}", fmt.Sprint(f.Bytes), "{operation}", describeAwaitedOperation(f),
+		"{client}", fmt.Sprint(f.Client), "{user}", b.clientName(e.Client), "{text}", e.Text,
+	).Replace(phrase)
+}
+
+var partNames = map[string]string{
+	plan.PartEnd: "the last record of the log", plan.FileOlder: "replaced by an older copy",
+	plan.FileForeign: "replaced by another node's",
+}
+
+// describeGroups formats the groups of a network partition that event i begins. A node that the
+// plan lists in no group is a group of its own.
+func (b *storyBuilder) describeGroups(groups [][]int, i int) string {
+	groups = slices.Clone(groups)
+	for n := 1; n <= b.record.Nodes && len(groups) > 0; n++ {
+		if !slices.Contains(slices.Concat(groups...), n) {
+			groups = append(groups, []int{n})
+		}
+	}
+	var sides []string
+	for _, group := range groups {
+		var names []string
+		for _, n := range group {
+			if n <= b.record.Nodes {
+				names = append(names, b.nodeAt(uint64(n), i))
+			}
+		}
+		if len(names) > 0 {
+			sides = append(sides, joinWithAnd(names))
+		}
+	}
+	switch len(sides) {
+	case 1:
+		return "no nodes"
+	case 2:
+		return sides[0] + " from " + sides[1]
+	}
+	return "these groups: " + strings.Join(sides, " | ")
+}
+
+// describeAwaitedOperation formats the disk operation that a fault waits for, as in "next sync".
+func describeAwaitedOperation(f *plan.Fault) string {
+	name := operationName(f.Op)
+	switch {
+	case f.Do == plan.ShortWrite, f.Do == plan.DiskFull:
+		name = "write"
+	case f.Op == plan.OpRecovery:
+		name = "disk operation during recovery"
+	case f.Op == plan.OpPersisted:
+		name = "durable append"
+	}
+	if f.Nth <= 1 {
+		return "next " + name
+	}
+	return fmt.Sprintf("upcoming %s number %d", name, f.Nth)
+}
+
+// includesCrash reports whether the phrase of a fault's event already states a crash.
+func includesCrash(fault, crash *trace.Event) bool {
+	kind := plan.Kind(fault.What)
+	if fault.Kind != trace.Fault || fault.At != crash.At {
+		return false
+	}
+	hitsVictim := kind == plan.Crash || kind == plan.Wipe || kind == plan.Rot
+	return (hitsVictim && fault.Node == crash.Node) || kind == plan.CrashAll || kind == plan.SwapDisks
+}

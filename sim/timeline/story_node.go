@@ -1,0 +1,215 @@
+package timeline
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/sim/trace"
+)
+
+const (
+	// lastStepNanos is how long before a failure a message or disk operation counts as part of the
+	// failing step. The trace does not mark steps.
+	lastStepNanos = 1e6
+	// listedMax bounds the messages or disk operations in one sentence.
+	listedMax = 3
+	// errorColumnsMax bounds a quoted error, which may end with long advice.
+	errorColumnsMax = 180
+)
+
+func isElection(e *trace.Event) bool { return e.Kind == trace.Role && e.What == "leader" }
+func isStop(e *trace.Event) bool     { return e.Kind == trace.Crash || e.Kind == trace.Exit }
+
+// statusBefore returns the last event before event i that started or stopped a node or set its
+// role, or an empty event. A fault is recorded after the crash that it causes, which is skipped.
+func (b *storyBuilder) statusBefore(node uint64, i int) *trace.Event {
+	j := b.before(i, func(e *trace.Event) bool {
+		if isStop(e) && i < len(b.events) && b.events[i].Kind == trace.Fault && b.events[i].At == e.At {
+			return false
+		}
+		return e.Node == node && (e.Kind == trace.Role || e.Kind == trace.Start || isStop(e))
+	})
+	if j < 0 {
+		return &trace.Event{}
+	}
+	return &b.events[j]
+}
+
+// nodeAt names a node as it is just before event i. An old leader still acts as the leader,
+// although another node has been elected in a higher term.
+func (b *storyBuilder) nodeAt(node uint64, i int) string {
+	name, status := fmt.Sprint("n", node), b.statusBefore(node, i)
+	isSuccessor := func(e *trace.Event) bool { return isElection(e) && e.Number("term") > status.Number("term") }
+	switch {
+	case isElection(status) && b.before(i, isSuccessor) >= 0:
+		return "the old leader " + name
+	case isElection(status):
+		return "the leader " + name
+	case status.Kind == trace.Role && b.events[i].Kind != trace.Fault:
+		return "the " + status.What + " " + name
+	case isStop(status) && b.events[i].Kind == trace.Fault:
+		return name + " (not serving)"
+	}
+	return name
+}
+
+// roleSentence describes event i if a node becomes the leader or steps down. Before the event
+// `begin` it describes only the terms that the failure names.
+func (b *storyBuilder) roleSentence(i, begin int) *Sentence {
+	e := &b.events[i]
+	term := e.Number("term")
+	if e.Kind != trace.Role || (i < begin && !slices.Contains(b.terms, term)) {
+		return nil
+	}
+	if !isElection(e) {
+		if slices.Contains(b.nodes, e.Node) && isElection(b.statusBefore(e.Node, i)) {
+			return b.sentence(i, "n%d steps down, and is a %s in term %d", e.Node, e.What, term)
+		}
+		return nil
+	}
+	text := fmt.Sprintf("n%d becomes the leader of term %d", e.Node, term)
+	asked := b.before(i, func(m *trace.Event) bool {
+		return m.Kind == trace.Receive && m.What == "MsgTimeoutNow" && m.Node == e.Node && m.Number("term")+1 == term
+	})
+	if asked >= 0 {
+		text += fmt.Sprintf(", after n%d has asked it to take over", b.events[asked].Peer)
+	}
+	return b.sentence(i, "%s", text)
+}
+
+// processSentence describes event i if a process stops, restarts or asks to be replaced.
+func (b *storyBuilder) processSentence(i int) *Sentence {
+	switch e := &b.events[i]; {
+	case e.Kind == trace.Replace && e.What == "waits":
+	case e.Kind == trace.Replace:
+		return b.sentence(i, "n%d %s", e.Node, strings.Replace(e.What, "applies", "asks to be replaced", 1))
+	case !b.concerns(e):
+	case e.Kind == trace.Exit:
+		return b.sentence(i, "n%d stops with “%s”", e.Node, strings.Join(human.Wrap(e.Text, errorColumnsMax, 1), ""))
+	case e.Kind == trace.Crash && b.after(i, func(f *trace.Event) bool { return includesCrash(f, e) }) < 0:
+		return b.sentence(i, "%s crashes: %s", b.nodeAt(e.Node, i), e.Text)
+	case e.Kind == trace.Start && isStop(b.statusBefore(e.Node, i)):
+		text := fmt.Sprintf("n%d restarts in term %d with commit index %d", e.Node, e.Number("term"), e.Number("commit"))
+		if index := e.Number("snapshot"); index > 0 {
+			text += fmt.Sprintf(", from its snapshot of index %d", index)
+		}
+		return b.sentence(i, "%s", text)
+	}
+	return nil
+}
+
+var snapshotPhrases = map[string]string{
+	"save":     "%[1]s begins to save a snapshot of index %[2]d",
+	"saved":    "%[1]s has saved a snapshot of index %[2]d",
+	"send":     "%[1]s begins to send n%[3]d a snapshot of index %[2]d",
+	"received": "%[1]s has received a snapshot of index %[2]d from n%[3]d",
+	"install":  "%[1]s begins to install a snapshot of index %[2]d",
+}
+
+// snapshotSentence describes event i if it is the last step that a node takes with a snapshot.
+func (b *storyBuilder) snapshotSentence(i int) *Sentence {
+	e := &b.events[i]
+	isLaterStep := func(l *trace.Event) bool { return l.Kind == e.Kind && l.Node == e.Node && l.Numbers == e.Numbers }
+	if e.Kind != trace.Snapshot || snapshotPhrases[e.What] == "" || !b.concerns(e) || b.after(i, isLaterStep) >= 0 {
+		return nil
+	}
+	return b.sentence(i, snapshotPhrases[e.What], b.nodeAt(e.Node, i), e.Number("index"), e.Peer)
+}
+
+// lastStepSentences describes the last messages and disk operations of the node that acted last.
+func (b *storyBuilder) lastStepSentences() (list []Sentence) {
+	last := b.before(len(b.events), func(e *trace.Event) bool { return e.Node != 0 && b.concerns(e) })
+	if last < 0 {
+		return nil
+	}
+	node, now := b.events[last].Node, b.record.Failure.At
+	add := func(kind trace.Kind, since int64, format string, describe func(*trace.Event) string) {
+		var events []int
+		var items []string
+		for i := last; i >= 0 && b.events[i].At >= since && len(events) < listedMax; i-- {
+			if e := &b.events[i]; e.Kind == kind && e.Node == node && e.What != "MsgHealth" {
+				events, items = append(events, i), slices.Insert(items, 0, describe(e))
+			}
+		}
+		if len(events) > 0 {
+			s := b.sentence(events[0], format, b.nodeAt(node, events[0]), joinWithAnd(items))
+			s.Events = events
+			list = append(list, *s)
+		}
+	}
+	disk := b.before(last+1, func(e *trace.Event) bool { return e.Kind == trace.Disk && e.Node == node })
+	if b.in.Failure.Kind == durabilityCheck || (disk >= 0 && b.events[disk].At == now) {
+		add(trace.Disk, 0, "%s last asks its disk to %s", func(e *trace.Event) string {
+			return e.What + " " + paddingPattern.ReplaceAllString(path.Base(e.Text), "$1")
+		})
+	}
+	add(trace.Receive, now-lastStepNanos, "%s receives %s", describeMessage)
+	add(trace.Send, now, "%s sends %s", describeMessage)
+	return list
+}
+
+// paddingPattern matches the leading zeros of a number in a file's name.
+var paddingPattern = regexp.MustCompile(`\b0+(\w)`)
+
+var messagePhrases = map[string]string{
+	"MsgApp": "an append after index {index}", "MsgAppResp": "an append response for index {index}",
+	"MsgVote": "a vote request for term {term}", "MsgVoteResp": "a vote response for term {term}",
+	"MsgPreVote": "a pre-vote request for term {term}", "MsgPreVoteResp": "a pre-vote response for term {term}",
+	"MsgHeartbeat": "a heartbeat of term {term}", "MsgHeartbeatResp": "a heartbeat response",
+	"MsgReadIndex": "a request for a read index", "MsgReadIndexResp": "the read index {index}",
+	"MsgTimeoutNow": "a request to take over",
+}
+
+func describeMessage(e *trace.Event) string {
+	text := strings.NewReplacer("{index}", fmt.Sprint(e.Number("index")), "{term}", fmt.Sprint(e.Number("term"))).
+		Replace(cmp.Or(messagePhrases[e.What], e.What))
+	if e.Kind == trace.Send {
+		return fmt.Sprintf("%s to n%d", text, e.Peer)
+	}
+	return fmt.Sprintf("%s from n%d", text, e.Peer)
+}
+
+// closingSentence states the failure, and the state of the running nodes that it concerns.
+func (b *storyBuilder) closingSentence() *Sentence {
+	end := len(b.events)
+	var states []string
+	nodes := map[string][]string{} // by state
+	for node := uint64(1); node <= uint64(b.record.Nodes); node++ {
+		status := b.statusBefore(node, end)
+		i := b.before(end, func(e *trace.Event) bool {
+			return e.Node == node && (e.Kind == trace.State || e.Kind == trace.Start)
+		})
+		if status.Kind == trace.Role && b.concerns(status) && i >= 0 && b.events[i].Kind == trace.State {
+			e := &b.events[i]
+			state := fmt.Sprintf("%s in term %d, commit index %d, applied %d",
+				status.What, status.Number("term"), e.Number("commit"), e.Number("applied"))
+			if nodes[state] == nil {
+				states = append(states, state)
+			}
+			nodes[state] = append(nodes[state], fmt.Sprint("n", node))
+		}
+	}
+	for i, state := range states {
+		states[i] = joinWithAnd(nodes[state]) + " (" + state + ")"
+	}
+	text := "the check “" + b.in.Failure.Kind + "” fails"
+	if b.in.Failure.Kind == "panic" {
+		text = "the code panics"
+	}
+	if b.in.Failure.Kind == userCheck {
+		text = "Your test fails"
+	} else if len(states) > 0 {
+		text += ". Last recorded state: " + strings.Join(states, "; ")
+	}
+	s := b.sentence(end-1, "%s", text)
+	s.At = max(s.At, b.record.Failure.At)
+	if i := b.record.Failure.Event; i >= 0 { // a panic has no event
+		s.Events[0] = i
+	}
+	return s
+}
