@@ -80,6 +80,10 @@ func describeReason(r *cluster.Reply) string {
 		return fmt.Sprintf("(%v)", r.Why())
 	case r.Result.Replayed:
 		return "(replayed)"
+	case r.Result.Status == kv.ConditionFailed:
+		return "(condition failed)"
+	case r.Txn != nil && r.Result.Branch&1 == 0:
+		return "(compares failed)"
 	}
 	return ""
 }

@@ -93,6 +93,10 @@ var messageNames = func() (names [64]string) {
 
 // emitMessage records a trace event for message m in packet k.
 func (w *World) emitMessage(kind trace.Kind, node, peer uint64, k *packet, m *raftpb.Message) {
-	w.emit(trace.Event{Kind: kind, Node: node, Peer: peer, What: messageNames[k.kind],
+	text := ""
+	if m.GetReject() {
+		text = "(rejected)"
+	}
+	w.emit(trace.Event{Kind: kind, Node: node, Peer: peer, What: messageNames[k.kind], Text: text,
 		Numbers: numbers{m.GetTerm(), m.GetIndex(), uint64(len(m.GetEntries())), m.GetCommit(), k.number, k.hash}})
 }

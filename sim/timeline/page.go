@@ -95,6 +95,8 @@ func viewOf(in *Input, r *record) view {
 		v.Headline = v.Word
 	case r.Failure != nil && r.Failure.Kind == userCheck:
 		v.Headline = "Your test failed"
+	case v.Word == "panic":
+		v.Headline = "The code panicked"
 	default:
 		v.Headline = "The check “" + v.Word + "” failed"
 	}

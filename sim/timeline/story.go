@@ -4,13 +4,16 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
-	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
 // sentencesMax bounds a story, without its closing sentence.
 const sentencesMax = 8
+
+// stallChecks fail after a wait, so that the step in which they fail explains nothing.
+var stallChecks = []string{"liveness", "promptness", "service", "stall"}
 
 // Sentence is one step of the story of a failed run.
 type Sentence struct {
@@ -58,21 +61,33 @@ func storyOf(x *relator, r *record) []Sentence {
 	if !b.ofHistory {
 		story = append(story, *b.closingSentence())
 	}
-	if omitted := b.countOmittedFaults(story); omitted > 0 && len(story) > 0 {
-		story[len(story)-1].Text += " (The story omits " + human.Count(omitted, "fault") + ".)"
+	if len(story) > 0 {
+		story[len(story)-1].Text += b.describeOtherFaults(story)
 	}
 	return story
 }
+
+// isSelfContained reports whether the failure is a contradiction between several operations. They
+// need no further context, such as other requests or the clients' sessions.
+func (b *storyBuilder) isSelfContained() bool { return b.ofHistory && len(b.calls) > 1 }
 
 // selectSentences takes sentences from several topics in turn, so that many events of one topic,
 // such as the faults of a plan that is not shrunk, do not displace the others.
 func (b *storyBuilder) selectSentences() []Sentence {
 	requests := b.latest(sentencesMax, b.ifRelated(b.requestSentence))
-	faults, processes := b.faultSentences(), b.latest(3, b.processSentence)
+	faults := b.faultSentences()
+	processes := append(b.latest(2, b.ifRelated(b.processSentence)), b.latest(3, b.processSentence)...)
 	var lastStep, snapshots, members, work []Sentence
 	if !b.ofHistory && b.in.Failure.Kind != userCheck {
 		lastStep, snapshots = b.lastStepSentences(), b.latest(2, b.snapshotSentence)
 		members, work = b.latest(2, b.memberChangeSentence), b.latest(3, b.recentWorkSentence)
+		if slices.Contains(stallChecks, b.in.Failure.Kind) {
+			lastStep = b.latest(2, b.stallSentence)
+		} else if b.in.Failure.Kind == "watch" && len(b.watchers) == 0 {
+			lastStep = b.latest(2, b.watchSentence)
+		}
+	} else if b.ofHistory && !b.isSelfContained() {
+		work = b.latest(3, b.recentWorkSentence)
 	}
 	// Earlier elections are left out, since a sentence names the leader as such.
 	begin := len(b.events)
@@ -86,7 +101,7 @@ func (b *storyBuilder) selectSentences() []Sentence {
 	}
 	story := []Sentence{}
 	isNew := func(s Sentence) bool {
-		return !slices.ContainsFunc(story, func(old Sentence) bool { return slices.Equal(old.Events, s.Events) })
+		return !slices.ContainsFunc(story, func(old Sentence) bool { return old.Text == s.Text })
 	}
 	for _, topic := range slices.Repeat(turns, sentencesMax) {
 		if i := slices.IndexFunc(topic, isNew); i >= 0 && len(story) < sentencesMax {
@@ -146,6 +161,15 @@ func (b *storyBuilder) after(i int, matches func(*trace.Event) bool) int {
 		}
 	}
 	return -1
+}
+
+// timeBetween returns the time from event i to event j, rounded for a reader.
+func (b *storyBuilder) timeBetween(i, j int) time.Duration {
+	d := time.Duration(b.events[j].At - b.events[i].At)
+	if d > 10*time.Millisecond {
+		return d.Round(time.Millisecond)
+	}
+	return d.Round(time.Microsecond)
 }
 
 // joinWithAnd formats a list as "a, b and c".

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
@@ -17,8 +18,8 @@ var faultPhrases = map[plan.Kind]string{
 	plan.Isolate:        "{node} is cut off from the other nodes",
 	plan.OneWay:         "the network drops what {node} sends to {peer}",
 	plan.Deaf:           "the network drops what {node} should get from {peer}",
-	plan.Ring:           "the network connects each node only to its nearest neighbours",
-	plan.Flap:           "{node} is cut off and reconnected about every {period}",
+	plan.Ring:           "a network partition cuts some links, but not by groups (ring)",
+	plan.Flap:           "{node} is cut off and reconnected repeatedly",
 	plan.Lose:           "the network drops {share} of the {message}messages from {node} to {peer}",
 	plan.Duplicate:      "the network delivers {share} of the messages twice",
 	plan.Replay:         "the network delivers {share} of the messages again later",
@@ -35,7 +36,7 @@ var faultPhrases = map[plan.Kind]string{
 	plan.BreakForward:   "the connection breaks for {share} of the replies to forwarded requests and snapshots",
 	plan.Crash:          "{node} loses power",
 	plan.CrashAll:       "the entire cluster loses power",
-	plan.Storm:          "{node} loses power about every {period}",
+	plan.Storm:          "{node} is set to lose power repeatedly",
 	plan.Stop:           "{node} is asked to stop",
 	plan.Rolling:        "a rolling restart begins",
 	plan.Upgrade:        "{node} is asked to stop for an upgrade",
@@ -62,11 +63,11 @@ var faultPhrases = map[plan.Kind]string{
 	plan.Rot:            "{node} loses power, and its data directory is corrupted{part}",
 	plan.SwapDisks:      "{node} and another node lose power, and their files are swapped{part}",
 	plan.OldDirectory:   "{node} gets an earlier data directory back",
-	plan.Rewind:         "the data directory of {node} is copied, so that it can be set back when this fault ends",
-	plan.DamageFile:     "a file of {node} is set to be damaged{part} when this fault ends",
+	plan.Rewind:         "{node} is set to lose power after {for}, and all that it writes until then",
+	plan.DamageFile:     "{node} is set to lose power after {for}, with one file damaged{part}",
 	plan.Twin:           "{peer} is started with the configuration of {node} and an empty directory",
 	plan.SameID:         "{node} is set to reuse a raft id when it asks to be replaced",
-	plan.Drift:          "the clock of {node} begins to drift by up to {share}",
+	plan.Drift:          "the clock of {node} begins to drift (planned: {share})",
 	plan.ClockJump:      "the clock of {node} jumps ahead by {latency}",
 	plan.UserPause:      "{user} is paused {text}",
 	plan.UserCrash:      "{user} crashes {text}",
@@ -88,16 +89,27 @@ func (b *storyBuilder) faultSentences() (list []Sentence) {
 	faults := slices.DeleteFunc(slices.Clone(b.record.Faults), func(f fault) bool { return f.From >= len(b.events) })
 	slices.SortFunc(faults, func(f, g fault) int { return cmp.Or(rank(g)-rank(f), g.From-f.From) })
 	for _, f := range faults[:min(len(faults), sentencesMax)] {
-		text := b.describeFault(f.From)
-		if f.To >= 0 && f.To < len(b.events) {
-			text += "; the fault ends at " + seconds(b.events[f.To].At)
-		} else if f.To < 0 && f.Until == 0 && f.Kind != string(plan.Crash) {
-			// No event heals a crash, so the trace does not show whether one is permanent.
-			text += "; the fault is not healed"
-		}
-		list = append(list, *b.sentence(f.From, "%s", text))
+		list = append(list, *b.sentence(f.From, "%s%s", b.describeFault(f.From), b.describeEnd(f)))
 	}
 	return list
+}
+
+// processFaults act on a running process, and do not outlast it.
+var processFaults = []plan.Kind{plan.Crash, plan.Pause, plan.Busy, plan.Starve, plan.Suspend, plan.Freeze}
+
+// describeEnd returns a clause on how long a fault lasts, or "" if the trace does not show that.
+func (b *storyBuilder) describeEnd(f fault) string {
+	kind := plan.Kind(f.Kind)
+	stop := b.after(f.From, func(e *trace.Event) bool { return e.Node == f.Node && isStop(e) })
+	switch {
+	case slices.Contains([]plan.Kind{plan.Crash, plan.Rolling, plan.Rewind, plan.DamageFile}, kind):
+	case slices.Contains(processFaults, kind) && stop >= 0 && stop < f.To:
+	case f.To >= 0 && f.To < len(b.events):
+		return fmt.Sprintf("; the fault lasts %v", b.timeBetween(f.From, f.To))
+	case f.To < 0 && f.Until == 0:
+		return "; the fault is not healed"
+	}
+	return ""
 }
 
 // isLasting reports whether a fault is still active when the story ends.
@@ -108,14 +120,23 @@ func (b *storyBuilder) isLasting(f fault) bool {
 	return f.Until == 0 || f.Until >= b.events[len(b.events)-1].At
 }
 
-func (b *storyBuilder) countOmittedFaults(story []Sentence) (n int) {
+// describeOtherFaults returns a remark on the faults that have no sentence, or "".
+func (b *storyBuilder) describeOtherFaults(story []Sentence) string {
+	n := 0
 	for _, f := range b.record.Faults {
 		described := slices.ContainsFunc(story, func(s Sentence) bool { return s.Events[0] == f.From })
 		if f.From < len(b.events) && !described {
 			n++
 		}
 	}
-	return n
+	others := slices.Clone(b.record.Background)
+	if n > 0 {
+		others = append(others, human.Count(n, "further fault"))
+	}
+	if len(others) == 0 {
+		return ""
+	}
+	return " (The run also has " + joinWithAnd(others) + ".)"
 }
 
 // describeFault fills in the phrase of the fault that event i begins.
@@ -125,9 +146,12 @@ func (b *storyBuilder) describeFault(i int) string {
 	if f == nil {
 		return "the fault " + e.What + " begins"
 	}
-	phrase, node, peer, part := faultPhrases[f.Do], "any node", "the other nodes", ""
+	phrase, node, peer, part := faultPhrases[f.Do], "each node", "the other nodes", ""
 	if f.Do == plan.Rot && f.Part == plan.PartTail {
 		phrase = "{node} is set to lose power before its log is next synced, with the unsynced part corrupted"
+	}
+	if slices.Contains(processFaults, f.Do) && isStop(b.statusBefore(e.Node, i)) {
+		phrase = "the fault “" + e.What + "” is aimed at {node}"
 	}
 	if e.Node != 0 {
 		node = b.nodeAt(e.Node, i)
@@ -143,7 +167,8 @@ func (b *storyBuilder) describeFault(i int) string {
 		"{share}", fmt.Sprintf("%g%%", float64(f.PPM)/10_000), "{message}", strings.TrimLeft(f.Message+" ", " "),
 		"{latency}", f.Latency.String(), "{period}", f.Period.String(), "{rate}", fmt.Sprint(f.Rate),
 		"{bytes}", fmt.Sprint(f.Bytes), "{operation}", describeAwaitedOperation(f),
-		"{client}", fmt.Sprint(f.Client), "{user}", b.clientName(e.Client), "{text}", e.Text,
+		"{for}", f.For.String(), "{client}", fmt.Sprint(f.Client), "{user}", b.clientName(e.Client),
+		"{text}", e.Text,
 	).Replace(phrase)
 }
 

@@ -28,8 +28,10 @@ func isStop(e *trace.Event) bool     { return e.Kind == trace.Crash || e.Kind ==
 // statusBefore returns the last event before event i that started or stopped a node or set its
 // role, or an empty event. A fault is recorded after the crash that it causes, which is skipped.
 func (b *storyBuilder) statusBefore(node uint64, i int) *trace.Event {
+	mayBeCaused := i < len(b.events) && b.events[i].Kind == trace.Fault
 	j := b.before(i, func(e *trace.Event) bool {
-		if isStop(e) && i < len(b.events) && b.events[i].Kind == trace.Fault && b.events[i].At == e.At {
+		mayBeCaused = mayBeCaused && e.Kind != trace.Fault && e.At == b.events[i].At
+		if isStop(e) && mayBeCaused {
 			return false
 		}
 		return e.Node == node && (e.Kind == trace.Role || e.Kind == trace.Start || isStop(e))
@@ -88,9 +90,8 @@ func (b *storyBuilder) processSentence(i int) *Sentence {
 	case e.Kind == trace.Replace && e.What == "waits":
 	case e.Kind == trace.Replace:
 		return b.sentence(i, "n%d %s", e.Node, strings.Replace(e.What, "applies", "asks to be replaced", 1))
-	case !b.concerns(e):
 	case e.Kind == trace.Exit:
-		return b.sentence(i, "n%d stops with “%s”", e.Node, strings.Join(human.Wrap(e.Text, errorColumnsMax, 1), ""))
+		return b.sentence(i, "n%d stops serving: “%s”", e.Node, strings.Join(human.Wrap(e.Text, errorColumnsMax, 1), ""))
 	case e.Kind == trace.Crash && b.after(i, func(f *trace.Event) bool { return includesCrash(f, e) }) < 0:
 		return b.sentence(i, "%s crashes: %s", b.nodeAt(e.Node, i), e.Text)
 	case e.Kind == trace.Start && isStop(b.statusBefore(e.Node, i)):
@@ -104,11 +105,11 @@ func (b *storyBuilder) processSentence(i int) *Sentence {
 }
 
 var snapshotPhrases = map[string]string{
-	"save":     "%[1]s begins to save a snapshot of index %[2]d",
-	"saved":    "%[1]s has saved a snapshot of index %[2]d",
-	"send":     "%[1]s begins to send n%[3]d a snapshot of index %[2]d",
-	"received": "%[1]s has received a snapshot of index %[2]d from n%[3]d",
-	"install":  "%[1]s begins to install a snapshot of index %[2]d",
+	"save":     "n%[1]d begins to save a snapshot of index %[2]d",
+	"saved":    "n%[1]d has saved a snapshot of index %[2]d",
+	"send":     "n%[1]d begins to send n%[3]d a snapshot of index %[2]d",
+	"received": "n%[1]d has received a snapshot of index %[2]d from n%[3]d",
+	"install":  "n%[1]d begins to install a snapshot of index %[2]d",
 }
 
 // snapshotSentence describes event i if it is the last step that a node takes with a snapshot.
@@ -118,7 +119,7 @@ func (b *storyBuilder) snapshotSentence(i int) *Sentence {
 	if e.Kind != trace.Snapshot || snapshotPhrases[e.What] == "" || !b.concerns(e) || b.after(i, isLaterStep) >= 0 {
 		return nil
 	}
-	return b.sentence(i, snapshotPhrases[e.What], b.nodeAt(e.Node, i), e.Number("index"), e.Peer)
+	return b.sentence(i, snapshotPhrases[e.What], e.Node, e.Number("index"), e.Peer)
 }
 
 // lastStepSentences describes the last messages and disk operations of the node that acted last.
@@ -143,7 +144,8 @@ func (b *storyBuilder) lastStepSentences() (list []Sentence) {
 		}
 	}
 	disk := b.before(last+1, func(e *trace.Event) bool { return e.Kind == trace.Disk && e.Node == node })
-	if b.in.Failure.Kind == durabilityCheck || (disk >= 0 && b.events[disk].At == now) {
+	endsAtDisk := disk >= 0 && b.events[disk].At == now && b.events[last].Kind == trace.Crash
+	if b.in.Failure.Kind == durabilityCheck || endsAtDisk {
 		add(trace.Disk, 0, "%s last asks its disk to %s", func(e *trace.Event) string {
 			return e.What + " " + paddingPattern.ReplaceAllString(path.Base(e.Text), "$1")
 		})
@@ -153,12 +155,27 @@ func (b *storyBuilder) lastStepSentences() (list []Sentence) {
 	return list
 }
 
+// stallSentence describes event i if a message arrives or is lost that could have ended a wait.
+// Heartbeats and reads are left out, because they continue during most stalls.
+func (b *storyBuilder) stallSentence(i int) *Sentence {
+	switch e := &b.events[i]; {
+	case e.Node == 0, e.What == "MsgHealth":
+	case strings.HasPrefix(e.What, "MsgHeartbeat"), strings.HasPrefix(e.What, "MsgReadIndex"):
+	case e.Kind == trace.Receive:
+		return b.sentence(i, "%s receives %s", b.nodeAt(e.Node, i), describeMessage(e))
+	case e.Kind == trace.Lose: // its event may lack the message's numbers
+		return b.sentence(i, "a %s from n%d to n%d is lost", e.What, e.Node, e.Peer)
+	}
+	return nil
+}
+
 // paddingPattern matches the leading zeros of a number in a file's name.
 var paddingPattern = regexp.MustCompile(`\b0+(\w)`)
 
 var messagePhrases = map[string]string{
-	"MsgApp": "an append after index {index}", "MsgAppResp": "an append response for index {index}",
-	"MsgVote": "a vote request for term {term}", "MsgVoteResp": "a vote response for term {term}",
+	"MsgApp":     "an append after index {index} (entries: {entries})",
+	"MsgAppResp": "an append response for index {index}",
+	"MsgVote":    "a vote request for term {term}", "MsgVoteResp": "a vote response for term {term}",
 	"MsgPreVote": "a pre-vote request for term {term}", "MsgPreVoteResp": "a pre-vote response for term {term}",
 	"MsgHeartbeat": "a heartbeat of term {term}", "MsgHeartbeatResp": "a heartbeat response",
 	"MsgReadIndex": "a request for a read index", "MsgReadIndexResp": "the read index {index}",
@@ -166,50 +183,65 @@ var messagePhrases = map[string]string{
 }
 
 func describeMessage(e *trace.Event) string {
-	text := strings.NewReplacer("{index}", fmt.Sprint(e.Number("index")), "{term}", fmt.Sprint(e.Number("term"))).
-		Replace(cmp.Or(messagePhrases[e.What], e.What))
+	text := cmp.Or(messagePhrases[e.What], e.What)
+	for _, field := range e.Kind.Fields() {
+		text = strings.ReplaceAll(text, "{"+field+"}", fmt.Sprint(e.Number(field)))
+	}
+	text = strings.TrimSpace(text + " " + e.Text)
 	if e.Kind == trace.Send {
 		return fmt.Sprintf("%s to n%d", text, e.Peer)
 	}
 	return fmt.Sprintf("%s from n%d", text, e.Peer)
 }
 
-// closingSentence states the failure, and the state of the running nodes that it concerns.
+// closingSentence states the failure, and the state of the nodes that it concerns.
 func (b *storyBuilder) closingSentence() *Sentence {
-	end := len(b.events)
+	f := b.record.Failure
+	text := "the check “" + f.Kind + "” fails" + b.describeLastStates()
+	switch f.Kind {
+	case "panic":
+		text = "the code panics" + b.describeLastStates()
+	case userCheck:
+		text = "Your test fails"
+	}
+	s := b.sentence(len(b.events)-1, "%s", text)
+	s.At = max(s.At, f.At)
+	if f.Event >= 0 { // a panic has no event
+		s.Events[0] = f.Event
+	}
+	return s
+}
+
+// describeLastStates returns a further sentence with the states of the nodes, or "". Any node may
+// be the reason for a stall.
+func (b *storyBuilder) describeLastStates() string {
 	var states []string
 	nodes := map[string][]string{} // by state
+	isStall := slices.Contains(stallChecks, b.record.Failure.Kind)
 	for node := uint64(1); node <= uint64(b.record.Nodes); node++ {
-		status := b.statusBefore(node, end)
-		i := b.before(end, func(e *trace.Event) bool {
-			return e.Node == node && (e.Kind == trace.State || e.Kind == trace.Start)
-		})
-		if status.Kind == trace.Role && b.concerns(status) && i >= 0 && b.events[i].Kind == trace.State {
+		status, state := b.statusBefore(node, len(b.events)), "not serving"
+		i := b.before(len(b.events), func(e *trace.Event) bool { return e.Node == node && e.Kind == trace.State })
+		isUnusedSpare := status.Kind == 0 && node > uint64(b.record.Founders)
+		switch {
+		case !isStall && !slices.Contains(b.nodes, node), isUnusedSpare, status.Kind == trace.Start:
+			continue
+		case status.Kind == trace.Role && i < 0:
+			state = status.What
+		case status.Kind == trace.Role:
 			e := &b.events[i]
-			state := fmt.Sprintf("%s in term %d, commit index %d, applied %d",
+			state = fmt.Sprintf("%s in term %d, commit index %d, applied %d",
 				status.What, status.Number("term"), e.Number("commit"), e.Number("applied"))
-			if nodes[state] == nil {
-				states = append(states, state)
-			}
-			nodes[state] = append(nodes[state], fmt.Sprint("n", node))
 		}
+		if nodes[state] == nil {
+			states = append(states, state)
+		}
+		nodes[state] = append(nodes[state], fmt.Sprint("n", node))
+	}
+	if len(states) == 0 {
+		return ""
 	}
 	for i, state := range states {
 		states[i] = joinWithAnd(nodes[state]) + " (" + state + ")"
 	}
-	text := "the check “" + b.in.Failure.Kind + "” fails"
-	if b.in.Failure.Kind == "panic" {
-		text = "the code panics"
-	}
-	if b.in.Failure.Kind == userCheck {
-		text = "Your test fails"
-	} else if len(states) > 0 {
-		text += ". Last recorded state: " + strings.Join(states, "; ")
-	}
-	s := b.sentence(end-1, "%s", text)
-	s.At = max(s.At, b.record.Failure.At)
-	if i := b.record.Failure.Event; i >= 0 { // a panic has no event
-		s.Events[0] = i
-	}
-	return s
+	return ". Last recorded state: " + strings.Join(states, ", ")
 }

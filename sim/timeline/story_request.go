@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -35,10 +34,9 @@ func (b *storyBuilder) requestSentence(i int) *Sentence {
 	case trace.Entry:
 		return b.entrySentence(i)
 	case trace.Admit:
-		for _, later := range []trace.Kind{trace.Admit, trace.Entry, trace.Reply} {
-			if b.after(i, ofRequest(later, e)) >= 0 {
-				return nil
-			}
+		isAdmit, isEntry, isReply := ofRequest(trace.Admit, e), ofRequest(trace.Entry, e), ofRequest(trace.Reply, e)
+		if b.after(i, func(l *trace.Event) bool { return isAdmit(l) || isEntry(l) || isReply(l) }) >= 0 {
+			return nil
 		}
 		return b.sentence(i, "%s receives %s", b.nodeAt(e.Node, i), b.describeRequest(e))
 	case trace.Reply:
@@ -58,7 +56,8 @@ func (b *storyBuilder) requestSentence(i int) *Sentence {
 func (b *storyBuilder) recentWorkSentence(i int) *Sentence {
 	e := &b.events[i]
 	isWrite := e.Kind == trace.Entry && e.Client != 0 && e.Text != "open-session"
-	if isWrite || (e.Kind == trace.Admit && b.concerns(e) && b.record.Failure.At-e.At < focusGapMax) {
+	isRequest := e.Kind == trace.Admit && b.concerns(e) && b.events[len(b.events)-1].At-e.At < focusGapMax
+	if isWrite || isRequest {
 		return b.requestSentence(i)
 	}
 	return nil
@@ -74,7 +73,7 @@ func (b *storyBuilder) memberChangeSentence(i int) *Sentence {
 // describeRequest formats what an Admit or Entry event holds, with the client that sent it.
 func (b *storyBuilder) describeRequest(e *trace.Event) string {
 	text := e.Text
-	if b.ofHistory { // a history has no sessions
+	if b.isSelfContained() {
 		text = sessionPattern.ReplaceAllString(text, "")
 	}
 	if e.Kind == trace.Admit && e.What != "write" {
@@ -117,7 +116,7 @@ func (b *storyBuilder) entrySentence(i int) *Sentence {
 		return b.sentence(i, "n%d appends %s of term %d", e.Node, text, e.Number("term"))
 	}
 	if reply := b.acknowledgementOf(i); reply >= 0 && b.events[reply].Node == e.Node {
-		text += ", and acknowledges it"
+		text += ", and then acknowledges it"
 	} else if reply >= 0 {
 		text += fmt.Sprintf(", and n%d later acknowledges it", b.events[reply].Node)
 	}
@@ -150,8 +149,10 @@ func (b *storyBuilder) replySentence(i int) *Sentence {
 	}
 	isAdmit := ofRequest(trace.Admit, e)
 	if j := b.before(i, func(a *trace.Event) bool { return isAdmit(a) && a.Node == e.Node }); j >= 0 {
-		took := time.Duration(e.At - b.events[j].At).Round(time.Microsecond)
-		what = fmt.Sprintf("%s after %v", b.describeRequest(&b.events[j]), took)
+		what = fmt.Sprintf("%s after %v", b.describeRequest(&b.events[j]), b.timeBetween(j, i))
+	}
+	if entry < 0 && e.What == "done" && b.advancesBeforeReturn(i, call) {
+		return b.sentence(i, "%s releases %s: %s", who, what, outcome)
 	}
 	return b.sentence(i, "%s answers %s: %s", who, what, outcome)
 }
@@ -187,7 +188,17 @@ func (b *storyBuilder) replyWithValue(o *operation) int {
 	if len(done) != 1 || o.recorded == nil || o.recorded.Kind != history.Get || o.recorded.Outcome != history.Done {
 		return -1
 	}
+	if b.advancesBeforeReturn(done[0], o) {
+		return -1
+	}
 	return done[0]
+}
+
+// advancesBeforeReturn reports whether a node's state changes between its reply and the return of
+// that call. A reply only releases a read, which may then see the later state.
+func (b *storyBuilder) advancesBeforeReturn(reply int, o *operation) bool {
+	next := b.after(reply, func(e *trace.Event) bool { return e.Kind == trace.State && e.Node == b.events[reply].Node })
+	return next >= 0 && (o == nil || o.Return < 0 || next < o.Return)
 }
 
 // returnSentence describes the result of a call, if that adds to the sentences about the nodes.
@@ -213,6 +224,7 @@ func (b *storyBuilder) watchSentence(i int) *Sentence {
 	e := &b.events[i]
 	watcher, revision := e.Number("watcher"), e.Number("revision")
 	switch {
+	case e.Kind != trace.Watch:
 	case e.What == "begin" && revision > 0:
 		return b.sentence(i, "Watcher %d begins a watch from revision %d", watcher, revision)
 	case e.What == "batch":

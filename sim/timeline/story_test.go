@@ -65,7 +65,7 @@ func TestTheStoryOfAStaleRead(t *testing.T) {
 	require.Equal(t, []Sentence{
 		{200e6, "The leader n1 is cut off from the other nodes.", []int{1}},
 		{690e6, "n2 becomes the leader of term 3.", []int{2}},
-		{703e6, "n2 commits client 1's “put k=v2” in entry 7, and acknowledges it.", []int{5, 4}},
+		{703e6, "n2 commits client 1's “put k=v2” in entry 7, and then acknowledges it.", []int{5, 4}},
 		{802e6, "The old leader n1 answers client 1's “get k” with v1.", []int{10}},
 	}, Story(staleRead()))
 }
@@ -81,8 +81,9 @@ func TestAStoryStatesOnlyWhatHappened(t *testing.T) {
 		"the reply precedes the commit": {
 			func(e []trace.Event) { e[5], e[6] = e[6], e[5] }, "done at index 7.\nn2 commits", "acknowledges",
 		},
-		"the condition fails": {
-			func(e []trace.Event) { e[6].Text = "(condition failed)" }, "condition failed", "acknowledges",
+		"the node applies entries while it reads": {
+			func(e []trace.Event) { e[11], e[12] = trace.Event{At: 802e6, Kind: trace.State, Node: 1}, e[11] },
+			"“get k” returns: v1", "n1 answers",
 		},
 		"no other leader is elected": {
 			func(e []trace.Event) { e[2].What = "candidate" }, "The leader n1 answers", "old leader",
@@ -145,4 +146,31 @@ func TestAFailureAtAnyEventHasAStory(t *testing.T) {
 			}
 		}
 	}
+}
+
+// storyOfPlan returns the story of a real run that fails at its last event, with a message.
+func storyOfPlan(p *plan.Plan, message string) string {
+	var c Collector
+	sim.Run(p, sim.Options{Events: c.Add, Until: 9e9})
+	return storyText(&Input{Plan: p, Events: c.Events(), Failure: &Failure{"state", message, 9e9}})
+}
+
+func TestAFailedConditionIsNotAcknowledged(t *testing.T) {
+	p := busyPlan(1)
+	p.Faults, p.Clients.Sessions = nil, false
+	p.Operations = []plan.Operation{{At: 3e9, Client: 1, Do: plan.PutPresent, Key: "k1", Number: 1}}
+	story := storyOfPlan(p, "operation 1")
+	require.Contains(t, story, "(condition failed)")
+	require.NotContains(t, story, "acknowledges")
+}
+
+func TestAFaultOfAProcessEndsWithIt(t *testing.T) {
+	p := busyPlan(1)
+	crash := plan.Fault{At: 4e9, For: 1e9, Do: plan.Crash, Node: "1"}
+	p.Operations, p.Faults = nil, []plan.Fault{{At: 3e9, For: 4e9, Do: plan.Pause, Node: "1"}, crash, crash}
+	story := storyOfPlan(p, "n2 is wrong")
+	require.Contains(t, story, "n1 is paused.\n")
+	require.Equal(t, 1, strings.Count(story, "loses power"), story)
+	require.Contains(t, story, "n1 restarts")
+	require.Contains(t, story, "also has network loss 0.1%")
 }

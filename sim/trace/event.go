@@ -16,8 +16,8 @@ type Kind uint8
 // The kinds of events. Each comment lists in brackets the further fields of Event that the kind
 // uses. Kind.Fields names its numbers.
 const (
-	Send    Kind = iota + 1 // a message leaves Node for Peer [What: its raft type]
-	Receive                 // a message from Peer reaches Node [What]
+	Send    Kind = iota + 1 // a message leaves Node for Peer [What: its raft type, Text]
+	Receive                 // a message from Peer reaches Node [What, Text: "(rejected)" or ""]
 	// Lose: a message from Node to Peer is dropped [What, Text: the reason, if dropped on arrival].
 	Lose
 	Invoke  // Client starts a call [What: the action, Text: the key]

@@ -1,6 +1,6 @@
 // The texts in the lanes. They are drawn after all marks, arrows and lines, so that none covers them.
 
-const LABEL_SHIFT_MOST = 40; // pixels that a label may move away from its mark
+const LABEL_SHIFT_MOST = 24; // pixels that a label may move away from its mark
 
 class Labels {
   constructor(painter) { Object.assign(this, {p: painter, v: painter.v, list: [], taken: []}); }

@@ -226,7 +226,7 @@ class Painter {
     g.font = font;
     const fits = Math.floor(text.length * wide / g.measureText(text).width);
     if (fits >= text.length) return text;
-    return fits < 3 ? "" : text.slice(0, fits - 2) + "…";
+    return fits < 3 ? "" : text.slice(0, fits - 1) + "…";
   }
 
   drawProbes(g) {
@@ -388,8 +388,8 @@ class Painter {
     const label = () => callOf(o) + (o.call || o.outcome !== "done" ? " → " + resultOf(o) : "");
     const y = top + high / 2;
     if (o.pins.length && b - left < PINNED_LABEL) {
-      const style = {font: "700 11px " + paint.mono, colour: paint.bad, ground: paint.surface}, text = this.shorten(g, label(), 160, style.font);
-      if (!this.labels.add(g, text, b + PIN + 4, y, style)) this.labels.add(g, text, a - PIN - 4, y, {...style, direction: -1});
+      const style = {font: "700 11px " + paint.mono, colour: paint.bad, ground: paint.surface}, text = this.shorten(g, label(), Math.min(160, v.right() - b - PIN - 5), style.font);
+      this.labels.add(g, text, b + PIN + 4, y, style);
     } else if (b - left > 18 && high > 8) {
       const font = "10px " + paint.mono, text = this.shorten(g, label(), Math.min(b, v.right()) - left - 2, font);
       this.labels.add(g, text, left, y, {font, colour: isFull ? paint["write-ink"] : paint.ink, ground: isFull && passes ? colour : null, limit: b});

@@ -33,6 +33,6 @@ function start() {
   addEventListener("hashchange", () => follow(view));
   new ResizeObserver(() => { view.list.draw(); view.draw(); }).observe(view.scroller);
   onSchemeChange(() => { view.painter.readColours(); view.schedule(); });
-  view.canvas.focus({preventScroll: true, focusVisible: false});
+  if (!view.folded) view.canvas.focus({preventScroll: true, focusVisible: false});
 }
 start();

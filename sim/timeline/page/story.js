@@ -2,13 +2,15 @@
 
 const BADGE = 8;           // the radius of a sentence's number
 const STORY_ROW = 20;      // the height of the header's row for the sentences that have no node
+const LAST_LABEL = 110;    // pixels for a label after the last sentence
 const STORY_LEAST = 2e4;   // nanoseconds; a story that takes less time is shown as if it took this long
 
 class Story {
   constructor(view) {
     Object.assign(this, {v: view, chosen: null, pointed: null});
     this.buttons = [...document.querySelectorAll("#story li button")];
-    this.sentences = record.story.map((s, n) => ({...s, number: n + 1, lane: s.at === at[s.events[0]] && node[s.events[0]] <= record.nodes ? node[s.events[0]] : 0}));
+    this.sentences = record.story.map((s, n) => ({...s, number: n + 1, lane: node[s.events[0]] <= record.nodes ? node[s.events[0]] : 0}));
+    if (failure?.kind === "panic") this.sentences.at(-1).lane = 0; // a panic has no event of its own
     view.scroller.style.setProperty("--least", record.nodes * NODE_LEAST + 3 * ROW_MOST + "px"); // so that all numbers are visible
     this.sentences.forEach((s, n) => on(this.buttons[n], {
       click: () => this.choose(s), pointerenter: () => this.point(s), pointerleave: () => this.point(null), focus: () => this.point(s), blur: () => this.point(null),
@@ -23,7 +25,8 @@ class Story {
   // fit shows the time from the first sentence to the last.
   fit() {
     const from = Math.min(...this.sentences.flatMap(s => s.events.map(i => at[i]))), to = this.sentences.at(-1).at, length = Math.max(to - from, STORY_LEAST);
-    this.v.show(from - length * .06, to + length * .14);
+    const after = Math.max(.14, LAST_LABEL / Math.max(this.v.scroller.clientWidth - GUTTER - LAST_LABEL, LAST_LABEL));
+    this.v.show(from - length * .06, to + length * after);
   }
 
   // choose zooms in on a sentence and its nearest neighbour, or out again if it is already chosen.
@@ -32,7 +35,7 @@ class Story {
     this.buttons.forEach((b, n) => b.setAttribute("aria-pressed", this.sentences[n] === this.chosen));
     if (!this.chosen) return this.fit();
     const from = Math.min(...s.events.map(i => at[i])), gaps = this.sentences.map(other => Math.abs(other.at - s.at)).filter(gap => gap > 0);
-    const room = Math.max(Math.min(...gaps, AROUND) * 1.3, s.at - from, STEP_CONTEXT);
+    const room = Math.max(Math.min(...gaps, AROUND) * 1.3, s.at - from, STORY_LEAST * 25);
     this.v.show(from - room, s.at + room);
     this.v.select(s.events[0]);
     this.v.scroller.scrollIntoView({block: "nearest"});
