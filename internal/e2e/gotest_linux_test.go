@@ -149,6 +149,7 @@ func TestSimTest(t *testing.T) {
 		for name, want := range map[string]string{
 			"Clock": "clock 0", "SeededByClock": "clock 0", "Select": "select 37", "Map": "map 45", "LargeMap": "map 5[26]",
 			"SyncMap": "map 63", "Number": "number 68", "Secret": "number 69", "Timers": "timer 7[34]",
+			"MapAfterNumber": "map 45",
 		} {
 			choice := tests["Test"+name].Cause.Choice
 			require.NotNil(t, choice, name)

@@ -3,18 +3,19 @@ package gotest
 import "slices"
 
 const (
-	// saltsMax is how often all draws are replaced. A small map keeps its order 7 times in 8.
-	saltsMax = 32
+	// saltsMax is how often draws are replaced before they count as irrelevant. A small map keeps
+	// its order 7 times in 8. saltsMin is enough if the budget ends.
+	saltsMin, saltsMax = 8, 32
 	// clockSaltsMax is how often only the clock's start is replaced.
 	clockSaltsMax = 3
 	// The first draw of a run is the clock's start, and no run has time for allDraws.
 	clockDraw, allDraws = 1, 1 << 32
 )
 
-// redraws gives other values to the first random draws of a run. Delays are not among those draws.
+// redraws gives other values to a range of a run's random draws. Delays are not among those draws.
 type redraws struct {
-	count uint64
-	salt  uint64 // selects the values
+	first, last uint64 // inclusive; draws are numbered from 1
+	salt        uint64 // selects the values
 }
 
 // Source is a source of randomness.
@@ -29,7 +30,7 @@ const (
 	RandomNumber Source = "number"
 )
 
-// A Choice is the only random draw that differs between a run that fails and a run that passes.
+// A Choice is the last random draw that decides whether a run fails or passes.
 type Choice struct {
 	Source  Source  `json:"source"`
 	Place   Place   `json:"place,omitzero"`    // the clock has none
@@ -38,45 +39,53 @@ type Choice struct {
 
 // findChoice reports whether other random draws reverse the result of a plan. It also returns the
 // deciding draw, if it finds that within the budget.
+//
+// That draw is the last one that matters. An earlier draw can reverse the result by merely changing
+// the number of draws that follow, since each of those then gets the value of another.
 func (c *contrast) findChoice(plan schedule, passes bool) (_ *Choice, isRandom bool) {
 	cpuMax := c.cpu + shrinkCPUMax/4 // The search for a passing seed may need the rest.
-	for salt := uint64(0); salt < saltsMax && c.cpu < cpuMax && c.hasBudget(); salt++ {
-		plan.redraws = redraws{allDraws, salt}
-		if c.run(plan).passes() != passes {
-			return c.bisectDraws(plan, passes), true
-		}
+	reverses := func(first, salt uint64) bool {
+		plan.redraws = redraws{first, allDraws, salt}
+		return c.run(plan).passes() != passes
 	}
-	return nil, false
+	var found redraws // reverses the result, but not without its first draw
+	misses := 0       // the salts that have not reversed the result after that draw
+	for salt := uint64(0); misses < saltsMax && c.hasBudget() && (isRandom || c.cpu < cpuMax); salt++ {
+		low, high := found.first+1, uint64(allDraws)
+		if !reverses(low, salt) {
+			misses++
+			continue
+		}
+		for low+1 < high && c.hasBudget() {
+			middle := min(8*low, (low+high)/2) // Most runs have few draws.
+			if reverses(middle, salt) {
+				low = middle
+			} else {
+				high = middle
+			}
+		}
+		found, misses, isRandom = redraws{low, allDraws, salt}, 0, true
+	}
+	if !isRandom || misses < saltsMin {
+		return nil, isRandom
+	}
+	plan.redraws = found
+	return c.describeChoice(plan), true
 }
 
-// bisectDraws finds a draw that reverses the result if it is replaced along with all earlier draws.
-// passes is the result if no draw is replaced.
-func (c *contrast) bisectDraws(plan schedule, passes bool) *Choice {
-	run := func(count uint64) Run {
-		plan.redraws.count = count
-		return c.run(plan)
-	}
-	same, reversed := uint64(0), uint64(allDraws)
-	for same+1 < reversed {
-		if !c.hasBudget() {
-			return nil
-		}
-		count := min(8*same+1, (same+reversed)/2) // Most runs have few draws.
-		if run(count).passes() == passes {
-			same = count
-		} else {
-			reversed = count
-		}
-	}
+// describeChoice describes the first redraw of a plan, or returns nil if it does not decide.
+func (c *contrast) describeChoice(plan schedule) *Choice {
 	plan.describe = true
-	before, after := run(same), run(reversed)
+	without := plan
+	without.redraws.first++
+	before, after := c.run(without), c.run(plan)
 	// The draw may decide another failure of the same test.
 	decides := (before.failsAt(c.failure) && after.passes()) || (before.passes() && after.failsAt(c.failure))
 	i := slices.IndexFunc(after.events, func(e event) bool { return e.source() != "" })
 	switch {
 	case !decides || i < 0:
 		return nil
-	case reversed == clockDraw:
+	case plan.redraws.first == clockDraw:
 		return &Choice{Source: Clock}
 	}
 	draw := after.events[i]
@@ -87,7 +96,7 @@ func (c *contrast) bisectDraws(plan schedule, passes bool) *Choice {
 // then matter only because they change what the clock shows.
 func (c *contrast) tryClock(plan schedule) *Choice {
 	for salt := uint64(0); salt < clockSaltsMax && c.hasBudget(); salt++ {
-		plan.redraws = redraws{clockDraw, salt}
+		plan.redraws = redraws{clockDraw, clockDraw, salt}
 		if c.run(plan).passes() {
 			return &Choice{Source: Clock}
 		}

@@ -17,8 +17,8 @@ func explainModel(t *testing.T, cpu time.Duration, model func(schedule) string) 
 		if place := model(plan); place != "" {
 			r.Status, r.failures = Failed, []failure{{place: place}}
 		}
-		if plan.redraws.count > 0 {
-			r.events = []event{{kind: "select", stack: []frame{{ownName: "a.go", line: int(plan.redraws.count)}}}}
+		if plan.redraws.first > 0 {
+			r.events = []event{{kind: "select", stack: []frame{{ownName: "a.go", line: int(plan.redraws.first)}}}}
 		}
 		return r
 	}
@@ -28,11 +28,17 @@ func explainModel(t *testing.T, cpu time.Duration, model func(schedule) string) 
 
 var failsIf = map[bool]string{true: "a"}
 
+func replaces(s schedule, draw uint64) bool { return s.redraws.first <= draw && draw <= s.redraws.last }
+
 func TestTheDecidingDrawIsFound(t *testing.T) {
 	for _, draw := range []uint64{2, 9, 10, 123_456} {
 		for _, model := range []func(schedule) string{
-			func(s schedule) string { return failsIf[s.redraws.count < draw] },
-			func(s schedule) string { return failsIf[s.seed != 7 || s.redraws.count >= draw] },
+			func(s schedule) string { return failsIf[!replaces(s, draw)] },
+			func(s schedule) string { return failsIf[s.seed != 7 || replaces(s, draw)] },
+			// With the first salts, only a draw that shifts the deciding one lets the test pass.
+			func(s schedule) string {
+				return failsIf[!replaces(s, draw-1) && (s.redraws.salt < 5 || !replaces(s, draw))]
+			},
 		} {
 			assert.Equal(t, &Choice{Source: SelectCase, Place: Place{File: "a.go", Line: int(draw), Own: true}},
 				explainModel(t, 0, model).Choice)
@@ -41,7 +47,7 @@ func TestTheDecidingDrawIsFound(t *testing.T) {
 }
 
 func TestADrawThatDecidesAnotherFailureIsNoCause(t *testing.T) {
-	cause := explainModel(t, 0, func(s schedule) string { return []string{"a", "a", "b", ""}[min(s.redraws.count, 3)] })
+	cause := explainModel(t, 0, func(s schedule) string { return []string{"a", "", "b", "a"}[min(s.redraws.first, 3)] })
 	assert.True(t, cause.Random)
 	assert.Nil(t, cause.Choice)
 }

@@ -82,9 +82,11 @@ func (s schedule) env() []string {
 	bit := map[bool]int{true: 1}
 	return strings.Fields(fmt.Sprintf(
 		"GOSIM_SEED=%d GOSIM_STEP=%d GOSIM_SWITCH=%d GOSIM_OVERTAKE=%d GOSIM_SLEEP=%d GOSIM_SLEEP_MAX=%d GOSIM_PAUSE=%d "+
-			"GOSIM_KEYS=%s GOSIM_STALL_MAX=%d GOSIM_LONG=%d GOSIM_LEAKS=%d GOSIM_DESCRIBE=%d GOSIM_REDRAWS=%d GOSIM_SALT=%d",
+			"GOSIM_KEYS=%s GOSIM_STALL_MAX=%d GOSIM_LONG=%d GOSIM_LEAKS=%d GOSIM_DESCRIBE=%d "+
+			"GOSIM_REDRAW_FIRST=%d GOSIM_REDRAW_LAST=%d GOSIM_SALT=%d",
 		s.seed, s.step, s.switchOneIn, s.overtakeBits, s.sleepOneIn, s.sleepMax, s.pauseOneIn,
-		strings.Join(keys, ","), s.stallMax, bit[s.long], bit[s.leaks], bit[s.describe], s.redraws.count, s.redraws.salt))
+		strings.Join(keys, ","), s.stallMax, bit[s.long], bit[s.leaks], bit[s.describe],
+		s.redraws.first, s.redraws.last, s.redraws.salt))
 }
 
 // String describes what helps to distinguish a race from a short timeout.

@@ -21,6 +21,9 @@ func printCause(out io.Writer, t *gotest.Test, isShrunk bool) {
 	fmt.Fprintf(out, "  cause: %s\n", summarizeCause(t, isShrunk))
 	printDelays(out, c)
 	switch {
+	case c.Choice != nil && !c.Random:
+		fmt.Fprintln(out, "    The same run passes if it starts at another time, so the cause may instead be the clock:\n"+
+			"    a time that is rounded, or that seeds random numbers.")
 	case c.Choice != nil && len(c.Choice.Callers) > 0:
 		fmt.Fprintf(out, "    called from %s\n", formatPlaces(c.Choice.Callers))
 	case c.Passing != nil:
@@ -60,14 +63,9 @@ func printDelays(out io.Writer, c *gotest.Cause) {
 }
 
 func summarizeCause(t *gotest.Test, isShrunk bool) string {
-	const withClock = "it depends on %s.\n    With this start time, %s"
 	c := t.Cause
 	text := fmt.Sprintf("it needs only %s of the run's %s", human.Thousands(c.Count), human.Count(c.Before, "delay"))
 	switch {
-	case c.Choice != nil && c.Count > 0:
-		return fmt.Sprintf(withClock, formatChoice(c.Choice), text)
-	case c.Choice != nil && c.Step > 0:
-		return fmt.Sprintf(withClock, formatChoice(c.Choice), "it needs steps of "+formatSeconds(c.Step))
 	case c.Count == 0 && c.Step > 0:
 		return fmt.Sprintf("no delay is needed, only a slow machine, with steps of %s", formatSeconds(c.Step))
 	case c.Random:

@@ -97,3 +97,11 @@ func TestDialLongBeforeListen(t *testing.T) {
 	}()
 	TestMissingServer(t)
 }
+
+// The number is irrelevant, but it decides which of the seed's values the map gets.
+func TestMapAfterNumber(t *testing.T) {
+	for range rand.N(20) {
+		rand.Int()
+	}
+	TestMap(t)
+}

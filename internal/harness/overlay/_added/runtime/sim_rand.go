@@ -58,17 +58,17 @@ func simChoice(kind string) uint32 {
 	return uint32(simStreams.schedule.next())
 }
 
-// simRedraws is documented as gotest's redraws.
-var simRedraws struct{ count, salt uint64 }
+// simRedraws is gotest's redraws, and the number of draws so far.
+var simRedraws struct{ first, last, salt, drawn uint64 }
 
-// simRedraw returns the value of a test's random draw, or another value while redraws remain. The
-// last redraw is an event.
+// simRedraw returns the value of a test's random draw, or another value if it is to be replaced.
+// The first redraw is an event.
 func simRedraw(kind string, value uint64) uint64 {
-	if simRedraws.count == 0 {
+	simRedraws.drawn++
+	if simRedraws.drawn < simRedraws.first || simRedraws.drawn > simRedraws.last {
 		return value
 	}
-	simRedraws.count--
-	if simRedraws.count == 0 && simEvents.describe {
+	if simRedraws.drawn == simRedraws.first && simEvents.describe {
 		simPrintEvent(getg(), kind)
 	}
 	return simHash(value, simRedraws.salt)

@@ -58,7 +58,7 @@ func simRunTest() {
 	simTest.checksLeaks, simEvents.describe = number("LEAKS") != 0, number("DESCRIBE") != 0
 	simDelays.overtakeBits, simDelays.pauseOneIn = number("OVERTAKE"), number("PAUSE")
 	simDelays.stallMax, simDelays.long = int64(number("STALL_MAX")), number("LONG") != 0
-	simRedraws.count, simRedraws.salt = number("REDRAWS"), number("SALT")
+	simRedraws.first, simRedraws.last, simRedraws.salt = number("REDRAW_FIRST"), number("REDRAW_LAST"), number("SALT")
 	simTest.quiet = number("QUIET") != 0
 	simAllow(gogetenv("GOSIM_KEYS"))
 	SimRun(SimOptions{
