@@ -19,7 +19,7 @@ const abortCode = 125
 var (
 	testLine    = regexp.MustCompile(`=== (?:RUN|CONT) +(\w+(?:/[^/\n]+)?)`)
 	reportLines = regexp.MustCompile(simPrefix + `run 0x(\w+) took (\d+ns), sampled memory: (\w+), ` +
-		`called GC: (\w+), refused: (\w+)\n` + simPrefix + `delays (\d+)(.*)\n`)
+		`called GC: (\w+), refusals: (\d+)\n` + simPrefix + `delays (\d+)(.*)\n`)
 	unsupportedLine = regexp.MustCompile(simPrefix + `not simulated: (.*)\n`)
 	// Go allows this for a timer or a sync.Cond from outside any bubble, but here all are in one.
 	otherBubbleLine = regexp.MustCompile(`fatal error: .*synctest .* from outside bubble`)
@@ -79,7 +79,7 @@ func (r *Run) readReport(text string) {
 	// The pattern and the runtime allow no errors here.
 	r.Hash, r.SampledMemory, r.CalledGC = report[1], report[3] == "true", report[4] == "true"
 	r.simulated, _ = time.ParseDuration(report[2])
-	r.refused = report[5] == "true"
+	r.refusals, _ = strconv.Atoi(report[5])
 	r.delays, _ = strconv.Atoi(report[6])
 	for word := range strings.FieldsSeq(strings.ReplaceAll(report[7], "0x", "")) {
 		keys, _ := parseKeyRange(word)
@@ -164,11 +164,11 @@ func (s *Search) isOwnFailure(r Run, runCalm func() (Run, error)) (bool, error) 
 		return true, nil
 	}
 	quotesRefusal := strings.Contains(r.failure.message, syscall.ENOSYS.Error())
-	if r.refused && (!isWanted || quotesRefusal) {
+	if r.refusals > 0 && (!isWanted || quotesRefusal) {
 		return false, nil
 	}
 	calm, err := runCalm()
-	if err != nil || calm.unsupported != r.unsupported || calm.refused != r.refused {
+	if err != nil || calm.unsupported != r.unsupported || calm.refusals < r.refusals {
 		return false, err
 	}
 	if calm.passes() {

@@ -38,7 +38,7 @@ func FuzzAReplaySelectsTheSameTests(f *testing.F) {
 }
 
 func TestOnlyATestThatRanPasses(t *testing.T) {
-	const report = "\nlockstep sim: run 0x1f took 5ns, sampled memory: false, called GC: false, refused: false\n" +
+	const report = "\nlockstep sim: run 0x1f took 5ns, sampled memory: false, called GC: false, refusals: 0\n" +
 		"\nlockstep sim: delays 0\n"
 	for _, c := range []struct {
 		output string
@@ -138,15 +138,20 @@ func TestAFailureAfterAnUnsupportedActionNeedsEvidence(t *testing.T) {
 		"seed 0 may have stopped":    {action + wanted, action + other, NotChecked},
 		"only a later log line fits": {other + action + "got 7", other + action + "got 7", NotChecked},
 	} {
-		for _, refused := range []bool{false, true} {
+		for refusals := range 2 {
 			run := func(output string) Run {
 				r := new(Binary).classify(output, process.ExitStatus{Code: strings.Count(output, "\x00")}, "")
-				r.refused = refused
+				r.refusals = refusals
 				return r
 			}
 			r, search := run(c.output), Search{Match: "got 7"}
 			require.NoError(t, search.decide(&r, func() (Run, error) { return run(c.calm), nil }))
 			assert.Equal(t, c.want, r.Status, name)
+
+			r = run(c.output)
+			r.refusals++
+			require.NoError(t, search.decide(&r, func() (Run, error) { return run(c.calm), nil }))
+			assert.Equal(t, name == "it comes first", r.Status == Failed, "%s, with a further refusal", name)
 		}
 	}
 }

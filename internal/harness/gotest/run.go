@@ -67,7 +67,7 @@ type Run struct {
 	unsupported   string // what casts doubt on the later failures
 	unsupportedAt int    // its offset in the output
 	outputBefore  string // the output up to that offset
-	refused       bool   // it made a call fail
+	refusals      int    // the calls with distinct stacks that the simulation made fail
 }
 
 // passes reports whether the test ran to its end without a failure, even if it is not checked.

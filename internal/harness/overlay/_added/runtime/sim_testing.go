@@ -38,6 +38,7 @@ var simTest struct {
 	needsCollector          bool // the user's code or a library has a finalizer or weak pointer
 
 	steps, draws uint64 // of all goroutines
+	refusals     int    // the refused calls with distinct stacks
 	lastStep     uint64 // the step at which the run is ended, or 0
 	start        int64  // in virtual time
 	realStart    int64
@@ -90,7 +91,7 @@ func simReport() {
 		elapsed := sim.bubble.now - simTest.start
 		hash := sim.result.Schedule ^ simHash(uint64(elapsed), simTest.draws)
 		print(simPrefix, "run ", hex(hash), " took ", elapsed, "ns, sampled memory: ", simTest.sampledMemory,
-			", called GC: ", simTest.calledGC, ", refused: ", simTest.lastStep != 0, "\n")
+			", called GC: ", simTest.calledGC, ", refusals: ", simTest.refusals, "\n")
 		simReportDelays()
 	}
 }
@@ -112,6 +113,10 @@ func SimUnsupported(action string) {
 // SimRefuse is SimUnsupported for a call that fails.
 func SimRefuse(action string) {
 	SimUnsupported(action)
+	var stack [simFramesMax]uintptr
+	if simIsNew(0, stack[:callers(1, stack[:])]...) {
+		simTest.refusals++
+	}
 	if simTest.lastStep == 0 {
 		simTest.lastStep = simTest.steps + simRefusedSteps
 	}
