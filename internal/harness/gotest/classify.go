@@ -20,6 +20,7 @@ var (
 	testLine    = regexp.MustCompile(`=== (?:RUN|CONT) +(\w+(?:/[^/\n]+)?)`)
 	reportLines = regexp.MustCompile(simPrefix + `run 0x(\w+) took (\d+ns), sampled memory: (\w+), ` +
 		`called GC: (\w+), refusals: (\d+)\n` + simPrefix + `delays (\d+)(.*)\n`)
+	onlyPlace       = regexp.MustCompile(`^\S*:\d+:?$`)
 	unsupportedLine = regexp.MustCompile(simPrefix + `not simulated: (.*)\n`)
 	// Go allows this for a timer or a sync.Cond from outside any bubble, but here all are in one.
 	otherBubbleLine = regexp.MustCompile(`fatal error: .*synctest .* from outside bubble`)
@@ -141,7 +142,7 @@ func (s *Search) decide(r *Run, runCalm func() (Run, error)) error {
 		}
 	}
 	if r.Status == Failed && !s.matches(r.Output) {
-		r.Status = FailedOtherwise
+		r.Status, r.nearMatch = FailedOtherwise, s.nearlyMatches(r.Output)
 	}
 	if len(r.failures) == 0 || r.Status == Passed || r.Status == Skipped {
 		return nil
@@ -183,4 +184,13 @@ func (s *Search) isOwnFailure(r Run, runCalm func() (Run, error)) (bool, error) 
 
 func (s *Search) matches(output string) bool {
 	return s.Match == "" || strings.Contains(singleSpaced(output), singleSpaced(s.Match))
+}
+
+// nearlyMatches is matches with any numbers, unless Match would then fit every failure of a file.
+func (s *Search) nearlyMatches(output string) bool {
+	match := singleSpaced(s.Match)
+	if onlyPlace.MatchString(match) {
+		return false
+	}
+	return strings.Contains(numbers.ReplaceAllString(singleSpaced(output), "#"), numbers.ReplaceAllString(match, "#"))
 }

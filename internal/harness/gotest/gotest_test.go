@@ -172,3 +172,16 @@ func TestOtherFailuresOfOverloadedMachinesLeaveTheResultOfOrdinaryOnes(t *testin
 	test.record(overloaded, true)
 	assert.Equal(t, FailedOtherwise, test.Status, "no ordinary machine has run")
 }
+
+func TestAFailureThatDiffersFromTheMatchOnlyInNumbersIsNoPass(t *testing.T) {
+	for match, want := range map[string]Status{
+		"took 412ms": FailedOtherwise, "a.go:8: took": FailedOtherwise, "a.go:8": Passed, "a.go:8: 0 hits": Passed,
+	} {
+		r, search := Run{Status: Failed, Profile: Overloaded, Output: "a.go:9: took 1.3s"}, Search{Match: match}
+		require.NoError(t, search.decide(&r, nil))
+		test := Test{Runs: map[Status]int{}}
+		test.record(Run{Status: Passed, Profile: Standard}, true)
+		test.record(r, true)
+		assert.Equal(t, want, test.Status, match)
+	}
+}

@@ -64,6 +64,8 @@ type Run struct {
 	exitCode int
 	exceeded bool // a limit; Ended is the same, unless the run was not checked anyway
 
+	nearMatch bool // it failed otherwise, with the text of Search.Match except for its numbers
+
 	unsupported   string // what casts doubt on the later failures
 	unsupportedAt int    // its offset in the output
 	outputBefore  string // the output up to that offset

@@ -64,8 +64,10 @@ func (t *Test) record(r Run, hasMatch bool) {
 		worse = len(r.Failures) - len(t.Failures)
 	}
 	hasStandardResult := t.StandardRuns > 0 && (t.Status == Passed || t.Status == FailedOtherwise)
+	// A duration or a line number in Match may be all that hides the wanted failure.
+	preventsPass := r.nearMatch && (t.Status == Passed || t.Profile == Overloaded)
 	switch {
-	case r.Status == FailedOtherwise && r.Profile == Overloaded && hasStandardResult:
+	case r.Status == FailedOtherwise && r.Profile == Overloaded && hasStandardResult && !preventsPass:
 		t.Overload = cmp.Or(t.Overload, &Overload{First: r})
 		t.Overload.Runs++
 		if r.Seed < t.Overload.First.Seed {

@@ -44,7 +44,7 @@ Tests that use testing/synctest also run. The patched files of Go's runtime are 
 changed.
 
 Exit codes: 0 the tests that were checked passed; 1 a seed failed; 2 interrupted, nothing was checked, a test was ended at a limit, or
---match found only other failures (those of overloaded machines don't count if ordinary machines pass); 64 wrong flags; 65 the tests can't
+--match found only other failures (on overloaded machines, usually just those that resemble the text); 64 wrong flags; 65 the tests can't
 be built; 69 this platform or release of Go is not supported.`,
 		Example: `  lockstep sim test ./raft --run LeaderTransfer --seeds 200
   lockstep sim test ./raft --run LeaderTransfer --match 'no leader'
