@@ -31,7 +31,12 @@ func SimLeaks() bool {
 
 func simPrintLeak(gp *g) {
 	var stack [simFramesMax]uintptr
-	if simIsNew(simHash(uint64(gp.gopc), gp.sim.origin.hash()), stack[:gcallers(gp, 0, stack[:])]...) {
+	// The test's name is left out, or a table of subtests would repeat one leak for each row.
+	hash := uint64(gp.gopc)
+	for _, pc := range gp.sim.origin.calls {
+		hash = simHash(hash, uint64(pc))
+	}
+	if simIsNew(hash, stack[:gcallers(gp, 0, stack[:])]...) {
 		print("\nleak: a goroutine can never continue (", gp.waitreason.String(), ")\n")
 		systemstack(func() { traceback(^uintptr(0), ^uintptr(0), 0, gp) })
 		gp.sim.origin.print()

@@ -34,14 +34,6 @@ func simFindOrigin(parent *g) simOrigin {
 	return origin
 }
 
-func (o *simOrigin) hash() uint64 {
-	hash := uint64(stringHash(o.test, 0))
-	for _, pc := range o.calls {
-		hash = simHash(hash, uint64(pc))
-	}
-	return hash
-}
-
 func (o *simOrigin) print() {
 	if o.test != "" {
 		print("started by ", o.test, "\n")
