@@ -107,7 +107,7 @@ func (k *explainer) explainSingleWithoutValue(x int32) *verdict.Contradiction {
 	case o.Outcome == history.ConditionFailed && o.Condition.Kind == history.Always:
 		return k.newContradiction(verdict.Unorderable, k.describeResult(x)+", although it has no condition", x)
 	case k.isSelfContradictory(x):
-		return k.newContradiction(verdict.Unorderable, k.describeResult(x)+", of which its condition holds", x)
+		return k.newContradiction(verdict.Unorderable, k.describeResult(x)+", although that satisfies its condition", x)
 	case o.Condition.Kind == history.RevisionEquals && o.Outcome == history.Done:
 		return k.newContradiction(verdict.Phantom,
 			fmt.Sprintf("%s, although the key never had revision %d until then",

@@ -43,7 +43,7 @@ func (k *explainer) describeResult(i int32) string {
 	case o.Outcome == history.Refused:
 		return k.describeOperation(i) + " was refused"
 	case o.Outcome == history.ConditionFailed && o.HasObserved:
-		return k.describeOperation(i) + " failed and met " + k.formatValue(o.Observed)
+		return k.describeOperation(i) + " failed and found " + k.formatValue(o.Observed)
 	case o.Outcome == history.ConditionFailed:
 		return k.describeOperation(i) + " failed"
 	case o.Kind == history.Get:
@@ -69,7 +69,7 @@ func (k *explainer) describeResultOn(i int32, v history.Value) string {
 		return k.describeOperation(i) + " succeeded on an absent key"
 	}
 	if o.Outcome == history.ConditionFailed && !o.HasObserved {
-		return k.describeOperation(i) + " failed and so met " + k.formatValue(v)
+		return k.describeOperation(i) + " failed and so found " + k.formatValue(v)
 	}
 	return k.describeResult(i)
 }
@@ -101,7 +101,7 @@ func (k *explainer) describeEffect(i int32) string {
 		return k.clientName(i) + " read " + k.formatValue(o.Observed)
 	}
 	if v, ok := k.observedValue(i); ok {
-		return k.clientName(i) + " met " + k.formatValue(v)
+		return k.clientName(i) + " found " + k.formatValue(v)
 	}
 	return k.describeOperation(i)
 }

@@ -102,7 +102,7 @@ var knownBadHistories = []knownBad{
 		bad: ops{put(1, 0, 1, "v1"), put(2, 2, 3, "v2"), failedObserving("v1", cas(3, 4, 5, "v2", "v3"))},
 		set: []int32{0, 1, 2},
 		sentence: "client 2 overwrote v1 (put by client 1) with v2, " +
-			"but a later put v3 if it equals v2 by client 3 failed and met v1",
+			"but a later put v3 if it equals v2 by client 3 failed and found v1",
 		fix: fixes{2: cas(3, 4, 5, "v2", "v3")}},
 	{name: "stale read by a delete that found nothing", kind: verdict.StaleRead,
 		bad:      ops{put(1, 0, 1, "v1"), existed(history.No, del(2, 2, 3))},
@@ -441,32 +441,32 @@ var knownBadHistories = []knownBad{
 	{name: "resurrected delete", kind: verdict.ResurrectedDelete,
 		bad: ops{put(1, 0, 1, "v1"), del(2, 2, 3), get(3, 4, 5, "v1")},
 		set: []int32{0, 1, 2},
-		sentence: "client 2 deleted v1 (put by client 1), " +
-			"but a later get by client 3 returned v1",
+		sentence: "client 2 deleted the key, " +
+			"but a later get by client 3 returned v1 (put by client 1)",
 		fix: fixes{2: get(3, 4, 5, "-")}},
 	{name: "resurrected delete, seen absent before", kind: verdict.ResurrectedDelete,
 		bad: ops{put(1, 0, 1, "v1"), del(2, 2, 3), get(4, 4, 5, "-"), get(3, 6, 7, "v1"), get(3, 8, 9, "v1")},
 		set: []int32{0, 1, 3},
-		sentence: "client 2 deleted v1 (put by client 1), " +
-			"but a later get by client 3 returned v1",
+		sentence: "client 2 deleted the key, " +
+			"but a later get by client 3 returned v1 (put by client 1)",
 		fix: fixes{3: get(3, 6, 7, "-"), 4: get(3, 8, 9, "-")}},
 	{name: "resurrected for everybody", kind: verdict.ResurrectedDelete,
 		bad: ops{put(1, 0, 1, "v1"), del(2, 2, 3), get(3, 6, 7, "v1"), get(3, 8, 9, "v1")},
 		set: []int32{0, 1, 2},
-		sentence: "client 2 deleted v1 (put by client 1), " +
-			"but a later get by client 3 returned v1",
+		sentence: "client 2 deleted the key, " +
+			"but a later get by client 3 returned v1 (put by client 1)",
 		fix: fixes{1: unknown(del(2, 2, 3))}},
 	{name: "resurrected older value", kind: verdict.ResurrectedDelete,
 		bad: ops{put(1, 0, 1, "v1"), put(1, 2, 3, "v2"), del(2, 4, 5), get(3, 6, 7, "v1")},
 		set: []int32{0, 2, 3},
-		sentence: "client 2 deleted v1 (put by client 1), " +
-			"but a later get by client 3 returned v1",
+		sentence: "client 2 deleted the key, " +
+			"but a later get by client 3 returned v1 (put by client 1)",
 		fix: fixes{3: get(3, 6, 7, "-")}},
 	{name: "resurrected for a condition", kind: verdict.ResurrectedDelete,
 		bad: ops{put(1, 0, 1, "v1"), del(2, 4, 5), cas(3, 6, 7, "v1", "v2")},
 		set: []int32{0, 1, 2},
-		sentence: "client 2 deleted v1 (put by client 1), " +
-			"but a later put v2 if it equals v1 by client 3 succeeded on v1",
+		sentence: "client 2 deleted the key, " +
+			"but a later put v2 if it equals v1 by client 3 succeeded on v1 (put by client 1)",
 		fix: fixes{2: create(3, 6, 7, "v2")}},
 	{name: "resurrected for a creation", kind: verdict.ResurrectedDelete,
 		bad: ops{put(1, 0, 1, "v1"), del(2, 4, 5), failed(create(3, 6, 7, "v2"))},
@@ -502,8 +502,8 @@ var knownBadHistories = []knownBad{
 	{name: "resurrected append", kind: verdict.ResurrectedDelete,
 		bad: ops{add(1, 0, 1, "a"), del(2, 2, 3), get(3, 4, 5, "-"), get(3, 6, 7, "a")},
 		set: []int32{0, 1, 3},
-		sentence: "client 2 deleted a (appended by client 1), " +
-			"but a later get by client 3 returned a",
+		sentence: "client 2 deleted the key, " +
+			"but a later get by client 3 returned a (appended by client 1)",
 		fix: fixes{3: get(3, 6, 7, "-")}},
 	{name: "stale read of an append", kind: verdict.StaleRead,
 		bad: ops{add(1, 0, 1, "A"), put(2, 2, 3, "q"), get(3, 4, 5, "A")},
@@ -576,7 +576,7 @@ var knownBadHistories = []knownBad{
 	{name: "condition failed though it held of what was met", kind: verdict.Unorderable,
 		bad:      ops{put(1, 0, 1, "v1"), failedObserving("v1", cas(3, 4, 5, "v1", "v3"))},
 		set:      []int32{1},
-		sentence: "put v3 if it equals v1 by client 3 failed and met v1, of which its condition holds",
+		sentence: "put v3 if it equals v1 by client 3 failed and found v1, although that satisfies its condition",
 		fix:      fixes{1: cas(3, 4, 5, "v1", "v3")}},
 	{name: "condition failed though it held, the value put a while ago", kind: verdict.Unorderable,
 		bad: ops{put(1, 0, 3, "v1"), put(2, 2, 5, "v2"), get(4, 8, 9, "v2"), failed(cas(3, 10, 15, "v2", "v5"))},

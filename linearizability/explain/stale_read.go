@@ -121,8 +121,9 @@ func (k *explainer) classifyStaleRead(r staleRead) *verdict.Contradiction {
 		return c
 	}
 	if k.ops[r.newer].Kind == history.Delete && k.isAcknowledged(r.newer) {
-		sentence := fmt.Sprintf("%s deleted %s%s, but a later %s", k.clientName(r.newer),
-			k.formatValue(r.old), k.describeOrigin(r.old, r.from), k.describeResultOn(r.read, r.old))
+		// The delete may have removed a newer value than r.old.
+		sentence := fmt.Sprintf("%s deleted the key, but a later %s%s", k.clientName(r.newer),
+			k.describeResultOn(r.read, r.old), k.describeOrigin(r.old, r.from))
 		return k.newContradiction(verdict.ResurrectedDelete, sentence, r.from.last, r.newer, r.read)
 	}
 	if newer := k.originOf(r.new, returnTime(k.ops[r.newer])); !r.new.Present && newer.last >= 0 &&
