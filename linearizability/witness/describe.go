@@ -255,7 +255,7 @@ func (t *keyHistory) describeMismatch(d precondition, p version, kind verdict.Ki
 	case kind == verdict.DoubleCompareAndSet:
 		s += fmt.Sprintf(", and so did %s, though its condition no longer held then", t.describeWrite(p.by))
 	case p.by == none && !p.present:
-		s += fmt.Sprintf(", but no client had written %s by then", history.Text(t.key))
+		s += fmt.Sprintf(", but the history has no successful write of %s by then", history.Text(t.key))
 	case !p.present:
 		s += fmt.Sprintf(", but %s had removed the key %s", t.describeVersion(p), t.describeMoment(p, d.op))
 	case d.kind == wantAbsent:

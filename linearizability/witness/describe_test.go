@@ -158,7 +158,7 @@ func TestContractSentences(t *testing.T) {
 			verdict.DoubleCompareAndSet, []int32{0, 1}, "put v9 if absent on k1 by client 3 succeeded at revision " +
 				"11, and so did client 2's put of v8 if absent (revision 10), though its condition no longer held then"},
 		{"condition on nothing", contract().add(3, when(del(4), ifPresent)), verdict.Phantom, []int32{0},
-			"delete if present on k1 by client 3 found the key at revision 4, but no client had written k1 by then"},
+			"delete if present on k1 by client 3 found the key at revision 4, but the history has no successful write of k1 by then"},
 		{"reused", contract().add(1, put("v7", 9)).add(1, on("k2", put("v8", 9))), verdict.RevisionReused,
 			[]int32{0, 1}, "client 1's put v7 on k1 and client 1's put v8 on k2 both took effect at revision 9, " +
 				"but each write must have its own"},
