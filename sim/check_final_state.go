@@ -19,6 +19,9 @@ func (c *safetyChecker) checkFinalState() {
 		c.w.fail("replay", "n%d at the end: %s", l.number, wrong)
 	}
 	c.checkAckedWrites(l)
+	if c.w.failure == nil && !c.w.hasUserClients() { // whose logs are shown to their authors
+		c.w.emitLog(0, "the run is over; the simulator replays the log, and restores intact and corrupted snapshots")
+	}
 	c.checkLogReplay(l, m)
 	c.checkSnapshotRestore(l, m)
 	for _, p := range c.w.processes {

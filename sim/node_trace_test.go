@@ -109,7 +109,7 @@ func TestCommandsAsText(t *testing.T) {
 			Kind: kv.Put, Key: []byte("a b"), Condition: kv.MustNotExist, Lease: 7, Session: 2, Sequence: 3,
 		},
 		"delete " + strings.Repeat("k", 32) + "...(500 bytes)": {Kind: kv.Delete, Key: []byte(strings.Repeat("k", 500))},
-		`txn if [c] else [` + strings.Repeat(`delete a.."\x00", `, 4) + "2 more]": {
+		`txn if [version(c)=0] else [` + strings.Repeat(`delete a.."\x00", `, 4) + "2 more]": {
 			Kind: kv.Transaction, Txn: &kv.Txn{Compares: []kv.Compare{{Key: []byte("c")}}, Else: ops},
 		},
 		"txn":                {Kind: kv.Transaction},

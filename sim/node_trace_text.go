@@ -153,13 +153,25 @@ func describePut(key, value []byte, keepsValue bool) string {
 	return "put " + describeBytes(key) + "=" + describeBytes(value)
 }
 
-// describeTxn formats the keys that a transaction compares, and the operations of its branches.
+// describeTxn formats a transaction's compares, and the operations of its branches.
 func describeTxn(t *kv.Txn) string {
 	if t == nil {
 		return "txn"
 	}
-	return "txn" + describeList(" if", t.Compares, func(c *kv.Compare) string { return describeKeys(c.Key, c.End) }) +
+	return "txn" + describeList(" if", t.Compares, describeCompare) +
 		describeList(" then", t.Then, describeOp) + describeList(" else", t.Else, describeOp)
+}
+
+func describeCompare(c *kv.Compare) string {
+	targets, relations := [...]string{"version", "create", "mod", "value", "lease"}, [...]string{"=", ">", "<", "!="}
+	if int(c.Target) >= len(targets) || int(c.Relation) >= len(relations) {
+		return "invalid compare"
+	}
+	operand := fmt.Sprint(c.Number)
+	if c.Target == kv.CompareValue {
+		operand = describeBytes(c.Value)
+	}
+	return fmt.Sprintf("%s(%s)%s%s", targets[c.Target], describeKeys(c.Key, c.End), relations[c.Relation], operand)
 }
 
 func describeOp(o *kv.Op) string {

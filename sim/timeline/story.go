@@ -78,16 +78,20 @@ func (b *storyBuilder) selectSentences() []Sentence {
 	faults := b.faultSentences()
 	processes := append(b.latest(2, b.ifRelated(b.processSentence)), b.latest(3, b.processSentence)...)
 	var lastStep, snapshots, members, work []Sentence
-	if !b.ofHistory && b.in.Failure.Kind != userCheck {
+	final := b.before(len(b.events), func(e *trace.Event) bool { return e.Kind == trace.Log && e.Client == 0 })
+	switch {
+	case b.isSelfContained():
+	case b.ofHistory:
+		work = b.latest(3, b.recentWorkSentence)
+	case b.in.Failure.Kind == userCheck:
+	case final >= 0: // the run's last requests and messages merely precede the final checks
+		lastStep = []Sentence{*b.sentence(final, "%s", b.events[final].Text)}
+		if len(b.indexes) == 0 {
+			requests = nil
+		}
+	default:
 		lastStep, snapshots = b.lastStepSentences(), b.latest(2, b.snapshotSentence)
 		members, work = b.latest(2, b.memberChangeSentence), b.latest(3, b.recentWorkSentence)
-		if slices.Contains(stallChecks, b.in.Failure.Kind) {
-			lastStep = b.latest(2, b.stallSentence)
-		} else if b.in.Failure.Kind == "watch" && len(b.watchers) == 0 {
-			lastStep = b.latest(2, b.watchSentence)
-		}
-	} else if b.ofHistory && !b.isSelfContained() {
-		work = b.latest(3, b.recentWorkSentence)
 	}
 	// Earlier elections are left out, since a sentence names the leader as such.
 	begin := len(b.events)

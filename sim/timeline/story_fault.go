@@ -28,7 +28,7 @@ var faultPhrases = map[plan.Kind]string{
 	plan.Retransmit:     "{share} of the messages to and from {node} are delayed by {latency}",
 	plan.Narrow:         "the links of {node} are limited to {rate} bytes a second",
 	plan.MTU:            "the links of {node} drop appends, snapshots and forwarded requests above {bytes} bytes",
-	plan.CutAppend:      "the network drops the appends, acknowledgements and snapshots that {node} sends",
+	plan.CutAppend:      "the connections on which {node} sends appends, acknowledgements and snapshots are cut",
 	plan.CutForward:     "the connections for forwarding requests to and from {node} are cut",
 	plan.Clog:           "the network holds back what {node} sends to {peer}",
 	plan.ClientCut:      "{node} is cut off from the clients",
@@ -102,7 +102,7 @@ func (b *storyBuilder) describeEnd(f fault) string {
 	kind := plan.Kind(f.Kind)
 	stop := b.after(f.From, func(e *trace.Event) bool { return e.Node == f.Node && isStop(e) })
 	switch {
-	case slices.Contains([]plan.Kind{plan.Crash, plan.Rolling, plan.Rewind, plan.DamageFile}, kind):
+	case slices.Contains([]plan.Kind{plan.Crash, plan.CrashAt, plan.Rolling, plan.Rewind, plan.DamageFile}, kind):
 	case slices.Contains(processFaults, kind) && stop >= 0 && stop < f.To:
 	case f.To >= 0 && f.To < len(b.events):
 		return fmt.Sprintf("; the fault lasts %v", b.timeBetween(f.From, f.To))

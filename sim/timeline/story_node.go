@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -124,6 +123,12 @@ func (b *storyBuilder) snapshotSentence(i int) *Sentence {
 
 // lastStepSentences describes the last messages and disk operations of the node that acted last.
 func (b *storyBuilder) lastStepSentences() (list []Sentence) {
+	switch kind := b.in.Failure.Kind; {
+	case slices.Contains(stallChecks, kind):
+		return b.latest(2, b.stallSentence)
+	case kind == "watch" && len(b.watchers) == 0:
+		return b.latest(2, b.watchSentence)
+	}
 	last := b.before(len(b.events), func(e *trace.Event) bool { return e.Node != 0 && b.concerns(e) })
 	if last < 0 {
 		return nil
@@ -147,7 +152,11 @@ func (b *storyBuilder) lastStepSentences() (list []Sentence) {
 	endsAtDisk := disk >= 0 && b.events[disk].At == now && b.events[last].Kind == trace.Crash
 	if b.in.Failure.Kind == durabilityCheck || endsAtDisk {
 		add(trace.Disk, 0, "%s last asks its disk to %s", func(e *trace.Event) string {
-			return e.What + " " + paddingPattern.ReplaceAllString(path.Base(e.Text), "$1")
+			// An open segment is traced under its first name, even after a rename.
+			if path.Base(path.Dir(e.Text)) == "log" {
+				return fmt.Sprintf("%s a log segment (%s)", e.What, seconds(e.At))
+			}
+			return fmt.Sprintf("%s %s (%s)", e.What, path.Base(e.Text), seconds(e.At))
 		})
 	}
 	add(trace.Receive, now-lastStepNanos, "%s receives %s", describeMessage)
@@ -169,12 +178,9 @@ func (b *storyBuilder) stallSentence(i int) *Sentence {
 	return nil
 }
 
-// paddingPattern matches the leading zeros of a number in a file's name.
-var paddingPattern = regexp.MustCompile(`\b0+(\w)`)
-
 var messagePhrases = map[string]string{
 	"MsgApp":     "an append after index {index} (entries: {entries})",
-	"MsgAppResp": "an append response for index {index}",
+	"MsgAppResp": "an append response of term {term} for index {index}",
 	"MsgVote":    "a vote request for term {term}", "MsgVoteResp": "a vote response for term {term}",
 	"MsgPreVote": "a pre-vote request for term {term}", "MsgPreVoteResp": "a pre-vote response for term {term}",
 	"MsgHeartbeat": "a heartbeat of term {term}", "MsgHeartbeatResp": "a heartbeat response",

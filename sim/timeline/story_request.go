@@ -119,6 +119,8 @@ func (b *storyBuilder) entrySentence(i int) *Sentence {
 		text += ", and then acknowledges it"
 	} else if reply >= 0 {
 		text += fmt.Sprintf(", and n%d later acknowledges it", b.events[reply].Node)
+	} else if reply = b.after(commit, ofRequest(trace.Reply, e)); reply >= 0 {
+		text += "; the answer is: " + strings.TrimSpace(b.events[reply].What+" "+b.events[reply].Text)
 	}
 	s := b.sentence(commit, "n%d commits %s", e.Node, text)
 	s.Events = append(s.Events, i)
@@ -146,6 +148,9 @@ func (b *storyBuilder) replySentence(i int) *Sentence {
 	what, outcome := "a request of "+b.clientName(e.Client), strings.TrimSpace(e.What+" "+e.Text)
 	if index := e.Number("index"); index > 0 && e.What == "done" {
 		outcome += fmt.Sprintf(" at index %d", index)
+	}
+	if attempt := e.Number("attempt"); attempt > 1 {
+		outcome += fmt.Sprintf(", in attempt %d", attempt)
 	}
 	isAdmit := ofRequest(trace.Admit, e)
 	if j := b.before(i, func(a *trace.Event) bool { return isAdmit(a) && a.Node == e.Node }); j >= 0 {

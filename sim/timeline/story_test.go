@@ -108,7 +108,7 @@ func TestAStoryIncludesTheRestOfTheFailingStep(t *testing.T) {
 	in.Events = append(in.Events, trace.Event{
 		At: in.Failure.At, Kind: trace.Send, Node: 1, Peer: 2, What: "MsgAppResp", Numbers: numbers{1, 2},
 	})
-	require.Contains(t, storyText(in), "n1 sends an append response for index 2 to n2.\nThe check “durability” fails")
+	require.Contains(t, storyText(in), "n1 sends an append response of term 1 for index 2 to n2.\nThe check “durability” fails")
 }
 
 func TestARunThatPassedHasNoStory(t *testing.T) {
@@ -173,4 +173,13 @@ func TestAFaultOfAProcessEndsWithIt(t *testing.T) {
 	require.Equal(t, 1, strings.Count(story, "loses power"), story)
 	require.Contains(t, story, "n1 restarts")
 	require.Contains(t, story, "also has network loss 0.1%")
+}
+
+func TestAPanicInTheFinalChecksIsNotAttributedToTheLastRequest(t *testing.T) {
+	p := busyPlan(1)
+	p.Faults, p.Operations, p.Safety = nil, nil, 2e9
+	var c Collector
+	result := sim.Run(p, sim.Options{Events: c.Add})
+	story := storyText(&Input{Plan: p, Events: c.Events(), Failure: &Failure{"panic", "planted", result.Simulated}})
+	require.Regexp(t, `^The run is over; .*\nThe code panics`, story)
 }

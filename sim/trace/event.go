@@ -47,7 +47,7 @@ const (
 	// Client: a client that is not one of the plan's key-value clients gets its number [Client,
 	// What: its name].
 	Client
-	Log // Client logs a line [Text]
+	Log // Client logs a line, or the simulator begins its final checks if Client is 0 [Text]
 	// Slow: Node is occupied for a noticeable time [What: by what, Text: details].
 	Slow
 	// Admit: Node queues a request for its replica [Client, What: the kind of request, Text: its
