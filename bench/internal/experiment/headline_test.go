@@ -26,7 +26,9 @@ func TestTerminalAndPageHaveTheSameHeadlineAndDrivers(t *testing.T) {
 		require.Contains(t, html.UnescapeString(page), ">"+first+"</h1>")
 		require.Contains(t, out, "\nkv-http  any store with PUT")
 		if c.name == "compare" {
-			paired := regexp.MustCompile(`\n  throughput +(\S+ \(.*\))\n`).FindStringSubmatch(out)
+			// On a busy machine, a round may end before any response. Its throughput is then 0 and
+			// has no ratio, but its latencies are still measured.
+			paired := regexp.MustCompile(`\n  p50 +(\S+ \(.*\))\n`).FindStringSubmatch(out)
 			require.NotNil(t, paired, out)
 			require.NotContains(t, page, paired[1], "a cell has one ratio")
 		}
