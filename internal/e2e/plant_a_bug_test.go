@@ -55,9 +55,9 @@ func TestPlantABug(t *testing.T) {
 	}
 
 	// The page's explanation holds: the node that answers the read has a successor.
-	lastElection := regexp.MustCompile(`role +(n\d+) +leader under .*\n.* FAIL +- +read (n\d+) `)
-	m := lastElection.FindStringSubmatch(printed.String())
-	require.NotNil(t, m)
+	staleAnswer := regexp.MustCompile(`(n\d+) becomes the leader .*\n.* commits .*\n.* old leader (n\d+) answers `)
+	m := staleAnswer.FindStringSubmatch(printed.String())
+	require.NotNil(t, m, "no story has a new leader's commit before the old leader's answer")
 	require.NotEqual(t, m[1], m[2])
 
 	// The optional second bug would cost another build, so only its edit is checked.
