@@ -93,6 +93,8 @@ func TestWhoMayDoWhatOnHTTP(t *testing.T) {
 		{"PUT /v1/a/k", "Bearer " + readerToken, 403},
 		{"DELETE /v1/a/k", "Bearer " + readerToken, 403},
 		{"GET /v1/b/k", "Bearer " + writerToken, 403},
+		{"GET /keys?prefix=a/", "Bearer " + writerToken, 200},
+		{"GET /keys?prefix=b/", "Bearer " + writerToken, 403},
 		{"HEAD /v1/b/k", "Bearer " + writerToken, 403},
 		{"PUT /v1/b/../a/k", "Bearer " + writerToken, 403},
 		{"PUT /v1/%61%2F", "Bearer " + writerToken, 201},
@@ -126,7 +128,7 @@ func TestWhoMayDoWhatOnHTTP(t *testing.T) {
 		require.Equal(t, challenge, r.Header.Get("WWW-Authenticate"))
 	}
 	require.Equal(t, 4.0, testutil.ToFloat64(g.Metrics.Failures[kvpb.Reason_REASON_UNAUTHENTICATED]))
-	require.Equal(t, 6.0, testutil.ToFloat64(g.Metrics.Failures[kvpb.Reason_REASON_PERMISSION_DENIED]))
+	require.Equal(t, 7.0, testutil.ToFloat64(g.Metrics.Failures[kvpb.Reason_REASON_PERMISSION_DENIED]))
 	log := g.logged.String()
 	require.Regexp(t, `msg="request denied".* request=\S`, log)
 	require.Contains(t, log, "caller=reader")

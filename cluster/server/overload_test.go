@@ -61,6 +61,10 @@ func TestCallsThatWaitForASecondAreRefusedOnEveryAPI(t *testing.T) {
 		assert.Contains(t, text, `"effect":"none"`)
 	})
 	callers.Go(func() {
+		r, text := post(t, "POST", "http://"+own.http+"/txn", strings.NewReader("then put k v"))
+		assert.Equal(t, http.StatusTooManyRequests, r.StatusCode, text)
+	})
+	callers.Go(func() {
 		r, _ := post(t, "POST", "http://"+etcd.grpcAddr+"/v3/kv/put", strings.NewReader(putJSON("k", "v")))
 		assert.Equal(t, "429 Too Many Requests, 1", r.Status+", "+r.Header.Get("Retry-After"))
 	})

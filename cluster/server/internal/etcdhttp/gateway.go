@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/grpcapi"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/portmux"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
@@ -163,9 +164,10 @@ func (x *exchange) writeError(httpStatus int, code codes.Code, message string) {
 	x.w.Write(append(line, '\n'))
 }
 
-// writeHeader begins the response, unless it has begun.
+// writeHeader begins the response, unless an earlier message of a stream has begun it.
 func (x *exchange) writeHeader(httpStatus int) {
 	if x.hasHeader {
+		invariant.Assert(x.route.sendsStream, "only a stream of the gateway responds again (%d)", httpStatus)
 		return
 	}
 	if x.hasHeader = true; !x.isReceived {

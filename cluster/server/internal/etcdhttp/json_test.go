@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"

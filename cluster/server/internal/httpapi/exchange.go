@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
@@ -138,6 +139,7 @@ func (x *exchange) handlePanic(v any) (abort bool) {
 
 // writeHeader starts the response.
 func (x *exchange) writeHeader(status int) {
+	invariant.Assert(x.status == 0, "an HTTP exchange responds once (%d, then %d)", x.status, status)
 	x.status = status
 	x.extendWriteDeadline()
 	if x.hasUnreadBody() {
