@@ -28,3 +28,20 @@ func TestARemovalDoesNotCountOnUnreachableVoters(t *testing.T) {
 	s.settleAll()
 	require.Equal(t, Done, remove(2).Outcome, "a heartbeat is enough to count a voter again")
 }
+
+// A leader checks a change before it proposes it, and every node checks it again when it applies
+// it. The test edits the membership in between, so that only the second check fails.
+func TestAChangeThatNoLongerFitsIsRefused(t *testing.T) {
+	s := newScenario(t, 3, nil)
+	s.campaign(1)
+	change := &MemberChange{Kind: AddLearner, Member: Member{ID: 4, Peer: "n4:1", Instance: Instance{4}}}
+	s.step(1, Event{Kind: EventChangeMember, ID: 1, Change: change})
+	require.NotContains(t, s.replies, uint64(1), "the change is proposed")
+	for id := uint64(1); id <= 3; id++ {
+		s.nodes[id].node.members.Removed = []uint64{4}
+	}
+	s.settleAll()
+	require.Equal(t, Refused, s.replies[1].Outcome)
+	require.Equal(t, ReasonMembership, s.replies[1].Reason)
+	require.Len(t, s.nodes[1].node.members.Members, 3)
+}

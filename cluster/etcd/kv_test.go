@@ -66,3 +66,18 @@ func TestTheEmptyStoreIsReportedAsCompactedInBothBranches(t *testing.T) {
 		require.ErrorIs(t, Error(err), rpctypes.ErrGRPCCompacted)
 	}
 }
+
+// With a compaction at the store's first revision, only a read of the empty store is compacted.
+func TestAFutureRevisionIsNotMistakenForTheEmptyStore(t *testing.T) {
+	store := newStoreNode(t)
+	write := func() { store.apply(kv.Command{Kind: kv.Put, Key: []byte("k")}) }
+	write()
+	store.apply(kv.Command{Kind: kv.Compact, Revision: 1})
+	s := kvService{service: &service{node: refusingNode{store, rpctypes.ErrGRPCFutureRev, write}}}
+	next := &pb.RangeRequest{Key: []byte("k"), Revision: etcdRevision(2)}
+	_, err := s.Txn(t.Context(), &pb.TxnRequest{Success: []*pb.RequestOp{
+		{Request: &pb.RequestOp_RequestRange{RequestRange: next}},
+		{Request: &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: []byte("k")}}},
+	}})
+	require.ErrorIs(t, err, rpctypes.ErrGRPCFutureRev)
+}

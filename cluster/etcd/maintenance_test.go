@@ -54,3 +54,15 @@ func TestAHashOfTheNewestRevisionDoesNotFailAsCompacted(t *testing.T) {
 	_, err = s.HashKV(t.Context(), &pb.HashKVRequest{Revision: overtaken.HashRevision + deferTriesMax})
 	require.ErrorIs(t, Error(err), rpctypes.ErrGRPCCompacted, "a named revision may be compacted")
 }
+
+func TestTheEmptyStoreHasNoHashAfterACompaction(t *testing.T) {
+	n := newStoreNode(t)
+	n.apply(kv.Command{Kind: kv.Put, Key: []byte("k")})
+	s := maintenanceService{service: &service{node: n}}
+	_, err := s.HashKV(t.Context(), &pb.HashKVRequest{Revision: 1})
+	require.NoError(t, err)
+
+	n.apply(kv.Command{Kind: kv.Compact, Revision: 1})
+	_, err = s.HashKV(t.Context(), &pb.HashKVRequest{Revision: 1})
+	require.ErrorIs(t, Error(err), rpctypes.ErrGRPCCompacted)
+}

@@ -169,6 +169,12 @@ func TestGrpcTimeoutEndsACallOfTheGateway(t *testing.T) {
 	})
 }
 
+func TestAnExpiredGrpcTimeoutHidesNoOtherError(t *testing.T) {
+	overEachProtocol(t, false, nil, func(t *testing.T, g *gatewayClient) {
+		require.Regexp(t, `^501 .*access list`, g.call("POST /v3/auth/user/add", `{}`, "Grpc-Timeout", "1n"))
+	})
+}
+
 func TestEtcdsProbes(t *testing.T) {
 	overEachProtocol(t, false, nil, func(t *testing.T, g *gatewayClient) {
 		expect := func(responses map[string]string) {

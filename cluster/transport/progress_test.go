@@ -2,6 +2,7 @@ package transport
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
 	"io"
 	"log/slog"
@@ -177,4 +178,12 @@ func TestProgressIsReportedOnlyWhileALongTransferMoves(t *testing.T) {
 			return o.progressReports() == before
 		})
 	})
+}
+
+func TestAPongOfAnEarlierReleaseShowsNoProgress(t *testing.T) {
+	pong := binary.AppendUvarint(nil, 1e9) // earlier releases send only the time
+	require.False(t, hasProgress(pong))
+	require.False(t, hasProgress(nil))
+	require.False(t, hasProgress(append(pong, 0)))
+	require.True(t, hasProgress(append(pong, 1)))
 }

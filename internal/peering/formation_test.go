@@ -188,3 +188,15 @@ func TestARestoredClusterKeepsItsVersion(t *testing.T) {
 	require.NoError(t, err)
 	require.Zero(t, version)
 }
+
+// A refusal that a peer has sent lacks the Hello that would show which cluster is the earlier one.
+func TestARefusalWithoutAGreetingProvesNoEarlierCluster(t *testing.T) {
+	a, b, c := newNode(t, 1), newNode(t, 2), newNode(t, 3)
+	a.meet(b, c)
+	b.meet(c)
+	a.meet(b, c)
+	a.requireFormed(t, true)
+
+	require.NoError(t, a.id.OnRefusal(OtherInstance(1, 2), 1e6, true))
+	require.Empty(t, a.id.Contradictions())
+}
