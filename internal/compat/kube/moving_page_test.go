@@ -87,7 +87,7 @@ func TestMovingFromEtcdAndBack(t *testing.T) {
 
 // namesInTable returns the code spans of one column of the table of etcd's flags.
 func namesInTable(t *testing.T, column int) (names []string) {
-	page := readDocument(t, "docs/format/etcd.md")
+	page := readDocument(t, movingPage)
 	for _, row := range regexp.MustCompile("(?m)^\\| `--.*").FindAllString(page, -1) {
 		for _, m := range regexp.MustCompile("`(.*?)`").FindAllStringSubmatch(strings.Split(row, "|")[column], -1) {
 			names = append(names, m[1])
