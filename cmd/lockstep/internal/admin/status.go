@@ -443,9 +443,10 @@ func NewStatusCommand() *cobra.Command {
 		Args:  cli.Args(0, 0),
 		Long: `Show the status of the nodes in --endpoint, and of all members that they know.
 
-LAG is the number of committed entries that a node has not applied yet. HISTORY is how many
-minutes of old revisions can be read: "all" if none has been compacted, and "?" if the node does
-not report it. ENGINE is the node's Raft library. A narrow terminal gets the table in two parts.
+LAG is the number of committed entries that a node has not applied yet. VERSION is the node's
+build. HISTORY is how many minutes of old revisions can be read: "all" if none has been compacted,
+and "?" if the node does not report it. ENGINE is the node's Raft library. A narrow terminal gets
+the table in two parts.
 
 Warnings below the table say why a node is not ready, and how far its snapshot has arrived. They
 also name a leader that commits nothing or is overloaded, a full disk or store, a limit that
