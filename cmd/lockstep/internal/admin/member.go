@@ -47,6 +47,9 @@ func newMemberList() *cobra.Command {
 		Args:  cli.Args(0, 0),
 		Long: `List the members, whether they vote, and their addresses.
 
+The column PART shows how a member takes part: as the leader, as another voter, or as a learner,
+which receives the log but does not vote.
+
 While a node is being replaced, the column REPLACEMENT shows its state: waiting (for the node to
 start), snapshot (it receives the data), catching_up (it receives the log), or promoting.`,
 		Example: "  lockstep member list",
@@ -129,11 +132,8 @@ func printMembers(c *cobra.Command, all []*kvpb.Member, leader uint64) error {
 		}
 		fmt.Fprintln(t)
 	}
-	roleHeader := "PART" // scripts may select the column by this name
-	if cli.IsTerminal(c.OutOrStdout()) {
-		roleHeader = "ROLE"
-	}
-	fmt.Fprintf(t, "NODE\t%s\tPEER\tHTTP\tGRPC\tINSTANCE", roleHeader)
+	// Scripts may select a column by its name, so PART can't become ROLE.
+	fmt.Fprint(t, "NODE\tPART\tPEER\tHTTP\tGRPC\tINSTANCE")
 	endRow("REPLACEMENT")
 	for _, m := range members {
 		role := "voter"
