@@ -30,6 +30,7 @@ contents:
   - {src: THIRD_PARTY_LICENSES, dst: /usr/share/doc/lockstep/THIRD_PARTY_LICENSES}
   - {src: lockstep.example.yaml, dst: /usr/share/doc/lockstep/examples/lockstep.yaml}
   - {src: LICENSE, dst: /usr/share/doc/lockstep/copyright}
+  - {src: LICENSE, dst: /usr/share/doc/lockstep/LICENSE} # the README links to this name
 scripts:
   postinstall: ../postinstall.sh
   preremove: ../preremove.sh

@@ -90,8 +90,7 @@ for shell in bash zsh fish; do
 done
 "$work/tools/manpages" "$work/lockstep/man" "v$version" "$(commit_time %Y-%m-%d)"
 gzip -9n "$work"/lockstep/man/*
-copy "$work/lockstep" LICENSE README.md CHANGELOG.md SECURITY.md docs kv/kvpb/kv.proto deploy/systemd \
-	deploy/prometheus/{prometheus,rules}.yml deploy/grafana/provisioning/dashboards/lockstep.json
+deploy/release/manual.sh "$work/lockstep"
 cp deploy/lockstep.example.yaml deploy/systemd/lockstep.service "$work/lockstep/"
 cp deploy/deb/*.sh "$work/"
 gzip -9n <CHANGELOG.md >"$work/changelog.gz"

@@ -8,6 +8,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -104,6 +105,7 @@ func (r *release) testArchive(t *testing.T) {
 	} {
 		require.FileExists(t, filepath.Join(dir, name))
 	}
+	checkLinks(t, dir)
 	licences := readFile(t, filepath.Join(dir, "THIRD_PARTY_LICENSES"))
 	info, err := buildinfo.ReadFile(filepath.Join(dir, "lockstep"))
 	require.NoError(t, err)
@@ -150,6 +152,7 @@ func (r *release) testPackage(t *testing.T) {
 	require.Contains(t, page, "\n.B \\-\\-ttl duration\n")
 	require.Contains(t, page, "lockstep v"+r.version)
 	require.FileExists(t, root+"/usr/share/doc/lockstep/examples/lockstep.yaml")
+	checkLinks(t, root+"/usr/share/doc/lockstep")
 	completion := succeed(t, exec.Command("bash", "-c", `. "$0" && complete -p lockstep`,
 		root+"/usr/share/bash-completion/completions/lockstep"))
 	require.Contains(t, completion, "__start_lockstep")
@@ -212,6 +215,40 @@ func (r *release) use(t *testing.T, binary string) {
 	require.Contains(t, succeed(t, command("check reports/chaos/last/history.jsonl --html check.html")), "linearizable")
 	require.Contains(t, succeed(t, command("bench run --keys 100 --workers 4 --for 1s --warmup 100ms")), "p99")
 	require.FileExists(t, filepath.Join(dir, "check.html"))
+}
+
+func TestTheReleasedManualNamesTheSourcesThatItLacks(t *testing.T) {
+	t.Parallel()
+	needsClone(t)
+	dir := t.TempDir()
+	succeed(t, exec.Command("../release/manual.sh", dir))
+	checkLinks(t, dir)
+	design := readFile(t, dir+"/docs/design.md")
+	require.Contains(t, design, "Contributing (`CONTRIBUTING.md` in the sources)")
+	require.Contains(t, design, "`kv/command.go` (in the sources)")
+	require.Contains(t, design, "](concepts.md)")
+	require.Contains(t, readFile(t, dir+"/README.md"), "](https://")
+}
+
+// checkLinks verifies that each relative link of the pages in dir leads to a file or directory.
+func checkLinks(t *testing.T, dir string) {
+	t.Helper()
+	code := regexp.MustCompile("(?ms)^```.*?^```|`[^`\n]*`")
+	relativeLink := regexp.MustCompile(`\]\(([^)#:\s]+)[)#]`)
+	links := 0
+	require.NoError(t, filepath.WalkDir(dir, func(page string, _ fs.DirEntry, err error) error {
+		if err != nil || filepath.Ext(page) != ".md" {
+			return err
+		}
+		for _, m := range relativeLink.FindAllStringSubmatch(code.ReplaceAllString(readFile(t, page), ""), -1) {
+			links++
+			if _, err := os.Stat(filepath.Join(filepath.Dir(page), m[1])); err != nil {
+				t.Errorf("%s has a dead link to %s", page, m[1])
+			}
+		}
+		return nil
+	}))
+	require.NotZero(t, links)
 }
 
 func TestReleaseRefusesBadInput(t *testing.T) {
