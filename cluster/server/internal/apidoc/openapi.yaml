@@ -1327,7 +1327,7 @@ components:
         value_base64: { type: string }
         create_revision: { type: integer, format: int64 }
         mod_revision: { type: integer, format: int64 }
-        version: { type: integer, format: int64 }
+        version: { type: integer, format: int64, description: "How often the key was written since it was created." }
         lease: { type: string }
         deleted: { type: boolean, description: "The key was deleted at `mod_revision`." }
         previous: { $ref: "#/components/schemas/Item" }
@@ -1382,7 +1382,7 @@ components:
         role: { type: string }
         term: { type: integer, format: int64 }
         leader: { type: integer, format: int64, description: "The leader's node id, or 0 if the node knows none." }
-        version: { type: string }
+        version: { type: string, description: "The node's build." }
         data_version: { type: integer, format: int64, description: "The format version of this node's data." }
         engine: { type: string, description: "The node's Raft library: etcd-raft or raft-core." }
         slow_nodes:
