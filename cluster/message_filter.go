@@ -65,3 +65,25 @@ func (n *Node) isRejectionOfMatch(m *raftpb.Message) bool {
 	pr, _ := n.progressOf(m.GetFrom())
 	return pr.State == tracker.StateProbe && pr.Match > 0 && pr.Match == m.GetIndex()
 }
+
+// admitRejection reports whether an append response may be passed to raft. A rejection makes raft
+// resend all entries after the follower's acknowledged index, which is admitted once in a tick for
+// each such index. If the first of those entries is lost every time, the follower rejects the
+// others but accepts the empty probe (see shortenProbe). Raft would then resend them in each round
+// trip, and ever more often if the responses are reordered. A dropped rejection is repeated after
+// the next heartbeat.
+func (n *Node) admitRejection(m *raftpb.Message) bool {
+	if !m.GetReject() || m.GetTerm() != n.term || !n.usesEtcdRaft() {
+		return true
+	}
+	pr, _ := n.progressOf(m.GetFrom())
+	if pr.State != tracker.StateReplicate || m.GetIndex() <= pr.Match {
+		return true
+	}
+	f := n.peers.follower(m.GetFrom())
+	if f.resentFrom == pr.Match+1 && f.resentAt == n.clock.ticks {
+		return false
+	}
+	f.resentFrom, f.resentAt = pr.Match+1, n.clock.ticks
+	return true
+}

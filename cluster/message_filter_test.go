@@ -37,3 +37,31 @@ func TestALargeEntryIsSentOnceToAFollowerThatReturns(t *testing.T) {
 	s.settleAll()
 	require.Equal(t, s.nodes[1].node.machine.Applied(), s.nodes[3].node.machine.Applied())
 }
+
+// The follower rejects the small entry, and accepts the empty probe, in each round trip.
+func TestALeaderPausesIfALargeEntryIsAlwaysLost(t *testing.T) {
+	s := newScenario(t, 3, func(c *Config) { c.MessageBytesMax = probeBytesMax })
+	s.campaign(1)
+	s.settleAll()
+	lost := 0
+	deliver := func() {
+		for s.settle(nil); len(s.network) > 0; s.settle(nil) {
+			m := s.network[0]
+			s.network = s.network[1:]
+			if m.GetTo() == 3 && MessageSize(m) > probeBytesMax {
+				lost++
+				require.LessOrEqual(t, lost, 2, "one resend in a tick")
+				continue
+			}
+			s.deliverOne(m)
+		}
+	}
+	s.put(1, 10, strings.Repeat("v", 2*probeBytesMax))
+	deliver()
+	s.put(1, 11, "small")
+	deliver()
+	require.Equal(t, 2, lost)
+
+	s.advanceTicks(s.nodes[1].config.HeartbeatTicks, 1, 2, 3)
+	require.Equal(t, s.nodes[1].node.machine.Applied(), s.nodes[3].node.machine.Applied())
+}

@@ -410,7 +410,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 	case raftpb.MsgApp:
 		take = len(m.GetEntries()) == 0 || n.canAcceptEntries()
 	case raftpb.MsgAppResp:
-		take = n.checkAcknowledgement(m) && !n.isRejectionOfMatch(m)
+		take = n.checkAcknowledgement(m) && !n.isRejectionOfMatch(m) && n.admitRejection(m)
 		n.inheritLaggard(m)
 	case raftpb.MsgHeartbeatResp:
 		n.gotHeartbeatResp = true

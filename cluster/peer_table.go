@@ -35,7 +35,8 @@ type follower struct {
 	respondedAt uint64
 	activeAt    uint64 // when raft last counted the member as active
 
-	match, progressAt uint64 // see trackProgress
+	match, progressAt    uint64 // see trackProgress
+	resentFrom, resentAt uint64 // see admitRejection
 	// failedSnapshots counts the transfers that have failed since the member last acknowledged
 	// entries. After the first, a transfer is progress only while bytes arrive.
 	failedSnapshots int

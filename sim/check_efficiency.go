@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
@@ -47,6 +48,9 @@ type replicationState struct {
 	stepsBack int
 	// The leader's entries in (durable, appended] were waiting for its disk when probing ended.
 	durable, appended uint64
+	// resends counts the rejections since resendsSince after which the leader went back to match.
+	resends      int
+	resendsSince int64
 }
 
 func (e *efficiencyChecker) init(w *World) {
@@ -89,6 +93,7 @@ func (e *efficiencyChecker) checkStep(p *process, events []cluster.Event, effect
 			e.checkReadIndexResponse(p, m)
 		}
 	}
+	e.checkResendRate(p, events, effects.Messages)
 	e.checkRetries(p, effects)
 	e.checkLogWrites(p, effects.Appends)
 	e.checkSnapshotDue(p, events, effects)
@@ -303,7 +308,9 @@ func (e *efficiencyChecker) checkAppendResponse(p *process, s *replicationState,
 			s.probing, s.sent, s.replicatingStep = false, 0, e.w.nodeSteps
 			s.durable, s.appended = p.node.Marks().Last, e.w.checks.view(p).last()
 		}
-		s.match = max(s.match, m.GetIndex())
+		if m.GetIndex() > s.match {
+			s.match, s.resends = m.GetIndex(), 0
+		}
 	case m.GetIndex() == s.asked && (s.rejected == 0 || m.GetIndex() < s.rejected):
 		s.probing, s.rejected = true, m.GetIndex()
 		if s.stepsBack++; s.stepsBack > stepsBackMax &&
@@ -365,6 +372,37 @@ func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint
 	// before the response that ended the probing.
 	if s.replicatingStep != e.w.nodeSteps {
 		s.sent, s.sentStep = last, e.w.nodeSteps
+	}
+}
+
+// resendsMax is how often a leader may go back to the same index within the length of a tick. It
+// does so once in each of its own ticks, and a late timer or a fast clock brings those closer.
+const resendsMax = 5
+
+// checkResendRate verifies that a leader pauses if the entry that a follower needs next is lost
+// every time. Other input can cause an append too, so only a step with a single rejection counts.
+func (e *efficiencyChecker) checkResendRate(p *process, events []cluster.Event, sent []*raftpb.Message) {
+	if len(events) != 2 { // the first event is the time
+		return
+	}
+	response := events[1].Message
+	if response.GetType() != raftpb.MsgAppResp || !response.GetReject() {
+		return
+	}
+	s := e.peerState(p, response.GetFrom(), p.node.Marks().Term)
+	goesBack := func(m *raftpb.Message) bool {
+		return m.GetType() == raftpb.MsgApp && m.GetTo() == response.GetFrom() && m.GetIndex() == s.match
+	}
+	if !slices.ContainsFunc(sent, goesBack) {
+		return
+	}
+	if e.w.now-s.resendsSince > int64(e.w.plan.Node.Tick) {
+		s.resends, s.resendsSince = 0, e.w.now
+	}
+	s.resends++
+	if s.resends > resendsMax {
+		e.w.fail("economy", "n%d resends its log from entry %d to n%d %d times in one tick, without progress",
+			p.number, s.match+1, e.w.numberOf(response.GetFrom()), s.resends)
 	}
 }
 
