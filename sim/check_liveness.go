@@ -233,7 +233,7 @@ func (w *World) pendingNodeWork() string {
 			return fmt.Sprintf("n%d is still stopping", p.number)
 		}
 		if p.up && p.openRequests() > 0 {
-			return fmt.Sprintf("n%d still holds a request for which no client waits", p.number)
+			return fmt.Sprintf("n%d still holds a request", p.number)
 		}
 	}
 	return ""

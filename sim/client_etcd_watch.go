@@ -23,7 +23,8 @@ type etcdWatcher struct {
 	*etcdClient
 	watches []*etcdWatch // all that it wants
 	stream  *etcdWatchStream
-	streams int // how many it has opened
+	node    *process // of the last stream
+	streams int      // how many it has opened
 }
 
 // etcdWatch is a watch across streams.
@@ -120,7 +121,17 @@ func (c *etcdWatcher) request(q *pb.WatchRequest) {
 	}
 }
 
-// connect opens a stream at a random node, and asks for all watches.
+// nextNode returns the node for a new stream: a random one while faults last, and then each in
+// turn, as gRPC's round robin does. A random choice could return to a node with a permanent fault
+// any number of times, so that no bound on the time to catch up would hold.
+func (c *etcdWatcher) nextNode() *process {
+	if !c.w.healed || c.node == nil {
+		return c.anyProcess()
+	}
+	return c.w.processes[int(c.node.number)%len(c.w.processes)]
+}
+
+// connect opens a stream, and asks for all watches.
 func (c *etcdWatcher) connect() {
 	s := &etcdWatchStream{etcdCall: &etcdCall{method: "Watch", sendsMore: true}}
 	s.sender.RequiresLeader = c.draw.OneIn(2)
@@ -137,7 +148,8 @@ func (c *etcdWatcher) connect() {
 	s.onRequest = func(finished any) { c.trackRequest(s, finished) }
 	s.owed = func(revision int64) string { return c.owed(s, revision) }
 	c.stream = s
-	c.send(c.anyProcess(), s.etcdCall)
+	c.node = c.nextNode()
+	c.send(c.node, s.etcdCall)
 	for _, w := range c.watches {
 		c.create(w)
 	}
