@@ -15,6 +15,7 @@ import (
 type client struct {
 	rpcClient
 	inFlight int
+	transfer *call // the newest leader transfer while it is in progress, or nil
 	// waiting holds, in order, the indexes of operations that became due while the pipeline was
 	// full.
 	waiting []int
@@ -130,6 +131,9 @@ func (c *client) begin(k *call) {
 	if p := c.w.findLeader(o.Target); p != nil {
 		k.op.Pinned, k.op.Node = true, int(p.number)-1
 	}
+	if o.Do == plan.Transfer {
+		c.transfer = k
+	}
 	c.inFlight++
 	c.w.history.recordInvoke(c.w.now, k)
 	k.number, k.what, k.subject, k.done = k.plan.Number, string(k.plan.Do), o.Key, k.end
@@ -232,6 +236,9 @@ func (k *call) memberChange() *cluster.MemberChange {
 func (k *call) end(d *policy.Decision, a *answer) {
 	c := k.client
 	c.inFlight--
+	if c.transfer == k {
+		c.transfer = nil
+	}
 	c.w.history.recordReturn(c.w.now, k, d, a)
 	if k.isFinalCheck {
 		c.w.checkFinalRequest(k, d, a)
@@ -257,7 +264,7 @@ func (k *call) end(d *policy.Decision, a *answer) {
 // crash makes the client forget all calls in progress. Their outcomes stay unknown.
 func (c *client) crash() {
 	c.reset(c.w.plan.Clients.Sessions, c.w.plan.Clients.Pipeline)
-	c.inFlight = 0
+	c.inFlight, c.transfer = 0, nil
 	c.w.probe(probeClientDied)
 	for len(c.waiting) > 0 && c.inFlight < c.w.plan.Clients.Pipeline {
 		next := c.waiting[0]

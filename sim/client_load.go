@@ -52,10 +52,12 @@ func (w *World) addLoadClient() {
 	}
 }
 
-// start begins the load and its checks, as soon as it is due and a leader takes writes.
+// start begins the load and its checks, as soon as it is due and a leader takes writes. A transfer
+// that a slow election has delayed would end that leadership, so start waits for it.
 func (c *loadClient) start() {
 	w, h, load := c.w, c.holder, &c.w.plan.Load
-	if w.now < int64(load.At) || !w.acceptsWrites() {
+	transferring := slices.ContainsFunc(w.clients, func(c *client) bool { return c.transfer != nil })
+	if w.now < int64(load.At) || !w.acceptsWrites() || transferring {
 		w.atFunc(max(int64(load.At), w.now+int64(w.plan.Node.Tick)), c.start)
 		return
 	}
