@@ -151,7 +151,7 @@ sim-bugs: ## plant known bugs, and verify that the simulator finds each one
 	@$(GO) run ./sim/bugs/kill $(ARGS)
 
 # ARGS="-sample 5". An interrupted run resumes.
-sim-mutants: ## measure how many of 200 random mutants the simulator finds (15 min)
+sim-mutants: ## measure how many of 200 random mutants the simulator and the tests find (30 min)
 	@$(GO) run ./internal/devtools/mutate $(ARGS)
 
 # ARGS="--seed 101 --seeds 50 --undo 15271"

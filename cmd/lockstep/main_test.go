@@ -15,6 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
+	"github.com/lockstepdb/lockstep/internal/devtools/mutate/mutant"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/rogpeppe/go-internal/testscript"
@@ -46,6 +47,7 @@ func TestScripts(t *testing.T) {
 		},
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("HOME", e.WorkDir)
+			e.Setenv(mutant.Variable, os.Getenv(mutant.Variable)) // for `make sim-mutants`
 			// free ports for a script that starts a node
 			for _, name := range []string{"HTTP", "GRPC"} {
 				address, err := cluster.FreeAddress()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path"
 	"path/filepath"
 	"sync"
 	"sync/atomic"
@@ -23,13 +22,15 @@ type experiment struct {
 	worker  string
 	journal *journal
 	line    *progress.Line
+
+	brokenTests []string // those that fail without a mutant
 }
 
 // result is what has found a mutant.
 type result struct {
 	*mutation
 	search
-	Test string `json:"test,omitempty"` // one that fails; tests run only if no seed does
+	Test string `json:"test,omitempty"` // its package and name; tests run only if no seed fails
 }
 
 // build compiles all mutants into one worker, and opens the journal of that build.
@@ -89,20 +90,7 @@ func (e *experiment) measure(ctx context.Context) ([]result, error) {
 	if err != nil || !e.tests {
 		return results, err
 	}
-
-	runTests := map[string]func(int) (string, error){}
-	for _, m := range e.sample {
-		dir := path.Dir(m.File)
-		runTests[dir] = e.testRunner(ctx, dir)
-	}
-	return results, e.forEach(ctx, "unit tests", e.workers, len(results), func(_ context.Context, i int) (err error) {
-		if r := &results[i]; r.Check == "" {
-			r.Test, err = once(e.journal, "tests "+r.ID+" "+hashOfTests(path.Dir(r.File)), func() (string, error) {
-				return runTests[path.Dir(r.File)](i + 1)
-			})
-		}
-		return err
-	})
+	return results, e.testSurvivors(ctx, productPackages, results)
 }
 
 // forEach calls work for the numbers below end, on that many workers. It stops at the first error.

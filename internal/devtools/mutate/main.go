@@ -1,10 +1,15 @@
-// Command mutate measures how many mechanically generated bugs the simulators find. Run it in
-// the module's root: `make sim-mutants`. docs/evaluation.md has the method and the results.
+// Command mutate measures how many mechanically generated bugs the simulators and the short tests
+// find. Run it in the module's root: `make sim-mutants`. docs/evaluation.md has the method and the
+// results.
 //
 // It draws a random sample of all mutations, and compiles them into one binary in which a variable
 // activates any one (a mutant schema). Runs without an active mutant record which seeds make each
 // mutant decisive, and only those are repeated with it. Go's libraries for mutation testing build a
 // binary for each mutant and run all of its tests, which would take a hundred times as long.
+//
+// The short tests of the product's packages then run against the survivors; see bisect. The search
+// and those tests together are the report's "entire suite". Its share is a lower bound, since the
+// long tests, internal/e2e and the other simulator don't run.
 //
 // Arguments are the IDs of mutants to measure instead of a sample; their results are printed. The
 // same command resumes an interrupted measurement, or prints a finished one again, unless the code
@@ -66,8 +71,8 @@ func runExperiment() error {
 	flag.IntVar(&e.number, "sample", 4, "which sample to draw; each number gives other mutants and seeds")
 	flag.IntVar(&e.size, "size", 200, "how many mutants to draw")
 	flag.IntVar(&e.seeds, "seeds", 4000, "how many seeds to choose from")
-	flag.IntVar(&e.workers, "workers", runtime.NumCPU(), "processes that run at once")
-	flag.BoolVar(&e.tests, "tests", true, "run the short tests of each survivor's package")
+	flag.IntVar(&e.workers, "workers", runtime.NumCPU(), "how many CPUs to keep busy")
+	flag.BoolVar(&e.tests, "tests", true, "run the product's short tests against the survivors")
 	flag.StringVar(&e.strategy, "strategy", strategies[0], "how to search: "+strings.Join(strategies, ", "))
 	if flag.Parse(); !slices.Contains(strategies, e.strategy) {
 		return fmt.Errorf("-strategy is one of %s", strings.Join(strategies, ", "))
@@ -108,6 +113,9 @@ func runExperiment() error {
 		return err
 	}
 	e.line.Clear()
+	for _, test := range e.brokenTests {
+		fmt.Fprintln(os.Stderr, test, "fails without a mutant, and is left out")
+	}
 	if flag.NArg() > 0 {
 		return writeResults(os.Stdout, results)
 	}

@@ -46,6 +46,7 @@ func (t *tally) add(r *result) {
 	}
 }
 
+func (t tally) suite() int { return t.simulator + t.tests }
 func (t tally) total() int { return t.simulator + t.tests + t.nothing }
 
 // share formats a proportion with its 95% confidence interval, by Wilson's score method.
@@ -80,16 +81,21 @@ func printReport(out io.Writer, results []result, harmless map[string]bool, popu
 		}
 	}
 	all, harmful := rows["all"], rows["harmful"]
-	fmt.Fprintf(out, "the search finds %d of %d mutants; %d of all are harmful (model-labelled)\n\n",
-		all.simulator, all.total(), harmful.total())
+	if tested {
+		fmt.Fprintf(out, "the entire suite finds %d of %d mutants, and the search alone %d",
+			all.suite(), all.total(), all.simulator)
+	} else {
+		fmt.Fprintf(out, "the search finds %d of %d mutants", all.simulator, all.total())
+	}
+	fmt.Fprintf(out, "; %d of all are harmful (model-labelled)\n\n", harmful.total())
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	row := func(cells ...string) {
 		if !tested {
-			cells = cells[:3]
+			cells = []string{cells[0], cells[1], cells[3]} // only the share of the search
 		}
 		fmt.Fprintln(w, strings.Join(cells, "\t"))
 	}
-	row("mutants", "count", "the search", "only unit tests", "nothing")
+	row("mutants", "count", "entire suite", "the search", "only unit tests", "nothing")
 	names := []string{"all", "harmful"}
 	var packages []string
 	for _, r := range results {
@@ -100,7 +106,7 @@ func printReport(out io.Writer, results []result, harmless map[string]bool, popu
 	}
 	for _, name := range names {
 		t, n := rows[name], rows[name].total()
-		row(name, fmt.Sprint(n), share(t.simulator, n), share(t.tests, n), share(t.nothing, n))
+		row(name, fmt.Sprint(n), share(t.suite(), n), share(t.simulator, n), share(t.tests, n), share(t.nothing, n))
 	}
 	w.Flush()
 	fmt.Fprint(out, "\nfound by a search that runs every seed, within a CPU time of")

@@ -1,6 +1,6 @@
 // Package mutant is the run-time part of command mutate. Instrumented code calls it at each mutated
-// place, with the mutant's number from 1. It decides which mutant is active, and records which ones
-// would have changed the execution.
+// place, with the mutant's number from 1. It decides which mutants are active, and records which
+// ones would have changed the execution.
 //
 // Only a process with one running goroutine may record.
 package mutant
@@ -9,10 +9,11 @@ import (
 	"cmp"
 	"os"
 	"strconv"
+	"strings"
 )
 
-// Variable holds the number of the active mutant, or Record. It lacks the prefix LOCKSTEP_, which a
-// node would take for a setting.
+// Variable holds the numbers of the active mutants, separated by spaces, or Record. It lacks the
+// prefix LOCKSTEP_, which a node would take for a setting.
 const Variable = "ACTIVE_MUTANT"
 
 // OverlayVariable names the overlay with the instrumented files for `make sim-nodes`.
@@ -28,10 +29,32 @@ const (
 const Prefix = "mutant "
 
 var (
-	active, _ = strconv.Atoi(os.Getenv(Variable))
+	mode, _ = strconv.Atoi(os.Getenv(Variable)) // Record or Print, if it is negative
+	active  = parseActive(os.Getenv(Variable))
 	// decisive is no map, which would use the random numbers of the patched runtime.
 	decisive []bool
 )
+
+// parseActive returns for each number whether the list has it.
+func parseActive(list string) (has []bool) {
+	for _, field := range strings.Fields(list) {
+		if number, _ := strconv.Atoi(field); number > 0 {
+			has = mark(has, number)
+		}
+	}
+	return has
+}
+
+// mark adds a number to a set.
+func mark(set []bool, number int) []bool {
+	for len(set) <= number {
+		set = append(set, false)
+	}
+	set[number] = true
+	return set
+}
+
+func isActive(number int) bool { return number < len(active) && active[number] }
 
 // Decisive returns the mutants that would have changed a decision or a value since the last call.
 // It may name a mutant that would have changed nothing, but omits none.
@@ -47,15 +70,12 @@ func Decisive() (numbers []int) {
 
 // isUnrecorded reports whether the process records, and has not yet recorded this mutant.
 func isUnrecorded(number int) bool {
-	return active < 0 && (number >= len(decisive) || !decisive[number])
+	return mode < 0 && (number >= len(decisive) || !decisive[number])
 }
 
 func record(number int) {
-	for len(decisive) <= number {
-		decisive = append(decisive, false)
-	}
-	decisive[number] = true
-	if active == Print {
+	decisive = mark(decisive, number)
+	if mode == Print {
 		print(Prefix, number, "\n") // takes no lock at which another goroutine could run
 	}
 }
@@ -65,7 +85,7 @@ func record(number int) {
 func Operand[T ~bool](number int, value T, replacement bool, matters func() bool) T {
 	switch {
 	case bool(value) == replacement:
-	case active == number:
+	case isActive(number):
 		return T(replacement)
 	case isUnrecorded(number) && holdsOrPanics(matters):
 		record(number)
@@ -89,7 +109,7 @@ func Boundary[T cmp.Ordered](number int, a, b T, operator string, matters func()
 // Statement executes a call or an assignment, unless the mutant is active. targets returns the
 // values that an assignment overwrites. It is nil if the statement may have other effects.
 func Statement(number int, targets func() any, execute func()) {
-	if active == number {
+	if isActive(number) {
 		return
 	}
 	if !isUnrecorded(number) {
