@@ -92,7 +92,8 @@ func (c *controller) scheduleMemberChanges() {
 		c.w.atFunc(int64(o.At), func() {
 			if l := c.w.leader(); l != nil && !c.w.healed {
 				k, receive, check := c.adminCall(q)
-				c.sendChecked(l, k, q, receive, check, func() {})
+				c.w.roleChangesInFlight++ // the handler may stall before it submits the change
+				c.sendChecked(l, k, q, receive, check, func() { c.w.roleChangesInFlight-- })
 			}
 		})
 	}
