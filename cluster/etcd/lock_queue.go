@@ -182,6 +182,9 @@ func (w *waiter) findPredecessor(ctx context.Context) (key []byte, revision uint
 
 // rewrite makes this call the last one that has written the key. Before it reports the lock, that
 // disables a dequeue that another call with the same lease may have proposed.
+//
+// A full store refuses that write, and the call then fails, although it would succeed on etcd. To
+// wait for room would keep the lock just as long, and hide the cause.
 func (w *waiter) rewrite(ctx context.Context) error {
 	reply, err := w.proposeIdempotent(ctx, noTimeout, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
 		Compares: []kv.Compare{{Key: w.key, Target: kv.CompareCreateRevision, Relation: kv.Equal, Number: w.created}},
