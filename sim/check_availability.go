@@ -19,6 +19,27 @@ type availabilityChecker struct {
 	catchUp     catchUpTracker
 	applied     uint64 // the sum of the healthy members' applied indexes
 	lastCommit  uint64 // the commit index at the previous check
+
+	campaignTerm uint64 // the highest term that has had a candidate
+	splitTerm    uint64 // the highest term that has had several
+	splitVotes   int    // the number of such terms since a leader last took writes
+}
+
+// splitVotesMax is how many split votes in a row are excused. Raft's timeouts are random, so no
+// time bounds an election. With three ticks to choose from and no vote to spare, about every second
+// attempt is split.
+const splitVotesMax = 30
+
+// observeRole counts the split votes. r is a node's new role, or nil.
+func (s *availabilityChecker) observeRole(r *cluster.Role) {
+	if r == nil || r.State != cluster.Candidate {
+		return
+	}
+	if r.Term == s.campaignTerm && r.Term > s.splitTerm {
+		s.splitTerm = r.Term
+		s.splitVotes = min(s.splitVotes+1, splitVotesMax)
+	}
+	s.campaignTerm = max(s.campaignTerm, r.Term)
 }
 
 // onAvailabilityCheck runs the availabilityChecker once a tick.
@@ -38,6 +59,9 @@ func onAvailabilityCheck(w *World, _ *event) {
 		// Restart the time that the healthy members get to catch up. A node that has just returned
 		// needs it, and so does one that its leader does not reach.
 		s.healthySet, s.stableSince, s.committed = set, w.now, w.checks.commitIndex()
+	}
+	if s.splitVotes > 0 && w.acceptsWrites() { // the election is over, and so is its allowance
+		s.splitVotes, s.stalledSince, s.stableSince = 0, w.now, w.now
 	}
 	candidates := healthy
 	if l != nil && (mayStall || l.shutdown != nil) {
@@ -181,11 +205,13 @@ func onStallCheck(w *World, ev *event) {
 const stallElections = 10
 
 // stallMax returns the longest time for which a healthy quorum may take no writes, in nanoseconds.
-// It allows for a network and disks that are slow compared with the election timeout.
+// It allows for a network and disks that are slow compared with the election timeout. Each split
+// vote adds the longest wait for the next campaign, which is two timeouts.
 func (w *World) stallMax() int64 {
 	n := &w.plan.Network
 	slow := 2*int64(n.LatencyMax+w.plan.Disk.SyncMax) + int64(n.ReorderMax)
-	return stallElections * (w.electionTimeout() + slow)
+	elections := int64(stallElections + 2*w.availability.splitVotes)
+	return elections * (w.electionTimeout() + slow)
 }
 
 // acceptsWrites reports whether the newest leader takes writes: its disk responds, and it has

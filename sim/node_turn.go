@@ -142,6 +142,7 @@ func (p *process) step(events []cluster.Event) bool {
 	p.checkMemory()
 	w.efficiency.checkVisits(p, work.visits)
 	w.promptness.checkStep(p, events, effects)
+	w.availability.observeRole(effects.Node.Role)
 	w.efficiency.checkStep(p, events, &effects.Node)
 	w.replacements.checkStep(p, events, &effects.Node)
 	w.protocol.checkStep(p, events, &effects.Node)
