@@ -32,7 +32,7 @@ names only give their initial values.
 The history always keeps the newest --history-bytes of overwritten and deleted values. It keeps
 older values for --history-time, if they fit into --history-spare-bytes and into the memory that
 the data leaves unused. A single change that exceeds --history-bytes, such as a large delete, is
-dropped after --history-time, provided that another write has followed it.
+compacted after --history-time, provided that another write has followed it.
 
 If --history-spare-bytes is 0, the history is cut at --history-bytes or at --history-time,
 whichever is reached first. Time in which the cluster is idle may then not count. Passing
@@ -78,7 +78,7 @@ flag too.`,
 	}
 	f := c.Flags()
 	f.TextVar(&historyBytes, "history-bytes", host.Size(0),
-		"always keep this `size` of history")
+		"the least `size` of the history; without spare bytes, the largest")
 	f.DurationVar(&historyTime, "history-time", 0, "keep older revisions readable for this long")
 	f.TextVar(&spareBytes, "history-spare-bytes", host.Size(0),
 		"let the history grow to this `size` in unused memory; needs format version 4")
