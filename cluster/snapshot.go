@@ -205,8 +205,8 @@ func (n *Node) onSnapshotUnreadable(index uint64) {
 	}
 	n.log.snapshot, n.log.snapshotWanted = SnapshotMark{}, true
 	s.retryAt = max(s.retryAt, s.replaceAt)
-	s.urgentRetryAt = s.retryAt
-	s.replaceAt = max(s.retryAt, n.clock.ticks) + uint64(n.config.SnapshotRetryTicks)
+	s.urgentRetryAt = max(s.urgentRetryAt, s.replaceAt)
+	s.replaceAt = max(s.urgentRetryAt, n.clock.ticks) + uint64(n.config.SnapshotRetryTicks)
 }
 
 // stageSnapshot checks that a received snapshot matches its MsgSnap, and holds it until raft has
