@@ -60,6 +60,9 @@ func onAvailabilityCheck(w *World, _ *event) {
 		// needs it, and so does one that its leader does not reach.
 		s.healthySet, s.stableSince, s.committed = set, w.now, w.checks.commitIndex()
 	}
+	if slices.ContainsFunc(healthy, s.waitsForSmallChunks) {
+		s.stableSince = w.now
+	}
 	if s.splitVotes > 0 && w.acceptsWrites() { // the election is over, and so is its allowance
 		s.splitVotes, s.stalledSince, s.stableSince = 0, w.now, w.now
 	}
@@ -87,10 +90,9 @@ func onAvailabilityCheck(w *World, _ *event) {
 		w.probe(probeHealthyQuorum)
 		n := &w.plan.Node
 		for _, p := range healthy {
-			// If the plan sets small limits on messages, on the bytes applied in a step, or on the
-			// chunks of a snapshot, a member may need longer to catch up, so the check is skipped.
-			isSlowed := n.MessageBytes != 0 || n.ApplyBytes != 0 ||
-				(n.Knobs.SnapshotChunkBytes != 0 && p.receiving != nil)
+			// If the plan sets small limits on messages or on the bytes applied in a step, a member
+			// may need longer to catch up, so the check is skipped.
+			isSlowed := n.MessageBytes != 0 || n.ApplyBytes != 0
 			if applied := p.node.Marks().Applied; applied < s.committed && !isSlowed {
 				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it",
 					p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)
@@ -99,6 +101,20 @@ func onAvailabilityCheck(w *World, _ *event) {
 		s.stableSince, s.committed = w.now, w.checks.commitIndex()
 	}
 	w.after(int64(w.plan.Node.Tick), onAvailabilityCheck, 0, 0, nil)
+}
+
+// waitsForSmallChunks reports whether a member lags while a snapshot is saved for it or sent to it,
+// in a plan whose small chunks make that arbitrarily slow.
+func (s *availabilityChecker) waitsForSmallChunks(p *process) bool {
+	receives := p.w.plan.Node.Knobs.SnapshotChunkBytes != 0 && p.receiving != nil
+	return (receives || p.w.leaderSavesSmallChunks()) && p.node.Marks().Applied < s.committed
+}
+
+// leaderSavesSmallChunks reports whether the plan has small chunks, and the leader has saved one
+// within the last tick.
+func (w *World) leaderSavesSmallChunks() bool {
+	l, n := w.leader(), &w.plan.Node
+	return n.Knobs.SnapshotChunkBytes != 0 && l != nil && w.now-l.chunkSavedAt <= int64(n.Tick)
 }
 
 // isApplyingBacklog reports whether there is no leader while a healthy member still applies
@@ -270,7 +286,7 @@ func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
 	}
 	before := l.lastIndexSum
 	l.lastIndexSum = reached
-	return 2*current <= voters && reached > before
+	return 2*current <= voters && (reached > before || w.leaderSavesSmallChunks())
 }
 
 // catchUpTarget returns the log index that a quorum must reach before a new write can commit: that

@@ -106,12 +106,13 @@ type process struct {
 
 	// requests holds the requests that the node has received and not answered. The checkers use it,
 	// independently of the node's own lists.
-	requests    map[uint64]*request
-	watchServer watchServer
-	etcdServer  *etcdServer       // nil until the first call of this incarnation
-	receiving   *snapshotTransfer // the snapshot being received, or nil
-	incoming    replica.SnapshotReceiver
-	chunk       []byte // a buffer for one chunk of a snapshot
+	requests     map[uint64]*request
+	watchServer  watchServer
+	etcdServer   *etcdServer       // nil until the first call of this incarnation
+	receiving    *snapshotTransfer // the snapshot being received, or nil
+	chunkSavedAt int64             // when the node last wrote a chunk of its own snapshot
+	incoming     replica.SnapshotReceiver
+	chunk        []byte // a buffer for one chunk of a snapshot
 }
 
 // directoryState is what the simulator knows about a data directory.

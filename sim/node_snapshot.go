@@ -84,6 +84,7 @@ func onSaveChunk(w *World, ev *event) {
 }
 
 func (p *process) saveChunk(job *snapshotSave) (done bool, err error) {
+	p.chunkSavedAt = p.w.now
 	if job.writer == nil {
 		if err := p.store.MakeRoom(job.planned); err != nil {
 			return false, err

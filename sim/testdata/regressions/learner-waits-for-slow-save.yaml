@@ -1,0 +1,766 @@
+# A false alarm: small chunks made the leader's save take ten seconds, and a new learner waited for
+# it.
+version: 1
+seed: 105116764
+profile: standard
+nodes: 2
+spares: 2
+safety: 60s
+liveness: 38.238s
+node:
+  tick: 100ms
+  election_ticks: 5
+  heartbeat_ticks: 2
+  request_ticks: 50
+  entry_bytes: 200
+  inflight: 8
+  appends_inflight: 1
+  uncommitted_bytes: 500
+  read_retry_ticks: 1
+  maintain_steps: 1
+  snapshot_entries: 1000
+  tail_entries: 1
+  segment_bytes: 4096
+  rebuild_deletes: 1
+  knobs:
+    lease_end_keys: 1
+    request_keys_expired: 4
+    snapshot_chunk_bytes: 256
+    txn_compare_keys: 4
+    leaf_keys: 3
+    branch_children: 8
+    commit_trim_writes: 2
+    catch_up_keys: 2
+    floor_bytes: 52
+    defrag_shrink_factor: 1
+    lease_page_keys: 3
+    disk_low_history_bytes: 21
+    probe_bytes: 789
+    heavy_load_writes: 1
+    etcd_stream_bytes: 104
+    frame_bytes: 1
+    log_span_bytes: 3
+network:
+  latency_min: 500us
+  latency_max: 1ms
+  ordered: true
+disk:
+  sync_min: 100us
+  sync_max: 2ms
+clients:
+  count: 16
+  pipeline: 1
+  sessions: true
+  attempt: 2s
+  deadline: 6s
+  padding: 8000
+  doubling: true
+faults:
+  - {at: 0s, for: 60s, do: break-forward, ppm: 62500}
+  - {at: 3.965741s, for: 176.854ms, do: stop, node: leader}
+  - {at: 4.698683s, for: 170.953ms, do: stop, node: leader}
+  - {at: 5.286082s, for: 54.713918s, do: rolling}
+operations:
+  - {at: 34.306ms, client: 12, do: get-stale, key: k1, node: 1, number: 380}
+  - {at: 128.453ms, client: 6, do: put, key: k1, number: 193}
+  - {at: 341.761ms, client: 4, do: put, key: k1, number: 278}
+  - {at: 347.922ms, client: 4, do: get-at, key: k1, node: 3, number: 279}
+  - {at: 583.893ms, client: 11, do: put, key: k1, number: 492}
+  - {at: 793.221ms, client: 4, do: transfer, node: 1, number: 548}
+  - {at: 884.654ms, client: 16, do: put, key: k1, number: 252}
+  - {at: 895.464ms, client: 16, do: get-at, key: k1, node: 4, number: 253}
+  - {at: 916.664ms, client: 4, do: put, key: k1, number: 172}
+  - {at: 931.042ms, client: 6, do: get-at, key: k1, node: 2, number: 173}
+  - {at: 1.364917s, client: 3, do: put, key: k1, number: 504}
+  - {at: 1.384889s, client: 2, do: put, key: k1, number: 92}
+  - {at: 1.417449s, client: 11, do: get, key: k1, number: 505}
+  - {at: 1.503329s, client: 2, do: put, key: k1, number: 215, keyed: true}
+  - {at: 1.510236s, client: 11, do: again, number: 549}
+  - {at: 1.519402s, client: 6, do: put, key: k1, number: 199}
+  - {at: 1.540989s, client: 7, do: put-if-present, key: k1, number: 490}
+  - {at: 1.556266s, client: 12, do: list, key: k1, number: 216}
+  - {at: 1.692357s, client: 2, do: put, key: k1, number: 395}
+  - {at: 1.961142s, client: 7, do: put, key: k1, number: 83}
+  - {at: 1.988142s, client: 16, do: delete, key: k1, number: 533}
+  - {at: 2.043517s, client: 3, do: get-at, key: k1, node: 2, number: 58}
+  - {at: 2.104469s, client: 4, do: transfer, node: 2, number: 670}
+  - {at: 2.104516s, client: 7, do: get-at, key: k1, node: 2, number: 665}
+  - {at: 2.104554s, client: 12, do: get-at, key: k1, node: 2, number: 667}
+  - {at: 2.105174s, client: 3, do: get-at, key: k1, node: 1, number: 663}
+  - {at: 2.106489s, client: 16, do: put, key: k1, number: 666}
+  - {at: 2.10695s, client: 7, do: put, key: k1, number: 668}
+  - {at: 2.107604s, client: 2, do: get-at, key: k1, node: 1, number: 669}
+  - {at: 2.108381s, client: 5, do: put, key: k1, number: 664}
+  - {at: 2.108433s, client: 8, do: put, key: k1, number: 662}
+  - {at: 2.154092s, client: 13, do: put, key: k1, number: 386}
+  - {at: 2.177828s, client: 7, do: get-stale, key: k1, node: 3, number: 261}
+  - {at: 2.293347s, client: 4, do: put, key: k1, number: 421}
+  - {at: 2.375814s, client: 9, do: put, key: k1, number: 384, keyed: true}
+  - {at: 2.733474s, client: 4, do: put-if-present, key: k1, number: 108}
+  - {at: 2.964006s, client: 8, do: put, key: k1, number: 479, keyed: true}
+  - {at: 3.025628s, client: 4, do: put-if-present, key: k1, number: 115, keyed: true}
+  - {at: 3.056425s, client: 6, do: put, key: k1, number: 534}
+  - {at: 3.079794s, client: 8, do: again, number: 551}
+  - {at: 3.094422s, client: 15, do: put, key: k1, number: 251}
+  - {at: 3.224545s, client: 2, do: again, number: 550}
+  - {at: 3.34652s, client: 14, do: put, key: k1, number: 161}
+  - {at: 3.392586s, client: 1, do: put, key: k1, number: 171}
+  - {at: 3.425799s, client: 1, do: put, key: k1, number: 160, keyed: true}
+  - {at: 3.436977s, client: 13, do: transfer, node: 1, number: 679}
+  - {at: 3.4374s, client: 1, do: get-at, key: k1, node: 2, number: 674}
+  - {at: 3.438006s, client: 3, do: get-at, key: k1, node: 2, number: 678}
+  - {at: 3.438521s, client: 15, do: get-at, key: k1, node: 2, number: 672}
+  - {at: 3.438891s, client: 1, do: put, key: k1, number: 677}
+  - {at: 3.439271s, client: 15, do: put, key: k1, number: 671}
+  - {at: 3.439365s, client: 1, do: get-at, key: k1, node: 1, number: 676}
+  - {at: 3.441876s, client: 3, do: put, key: k1, number: 673}
+  - {at: 3.44199s, client: 1, do: put, key: k1, number: 675}
+  - {at: 3.618694s, client: 1, do: put, key: k1, number: 430, keyed: true}
+  - {at: 3.753198s, client: 15, do: again, number: 552}
+  - {at: 3.885597s, client: 15, do: delete, key: k1, number: 156}
+  - {at: 3.966417s, client: 3, do: put, key: k1, number: 682}
+  - {at: 3.966609s, client: 15, do: get-at, key: k1, node: 2, number: 687}
+  - {at: 3.96693s, client: 8, do: get-at, key: k1, node: 2, number: 683}
+  - {at: 3.967197s, client: 12, do: get-at, key: k1, node: 2, number: 681}
+  - {at: 3.968791s, client: 16, do: put, key: k1, number: 680}
+  - {at: 3.96973s, client: 13, do: get-at, key: k1, node: 2, number: 685}
+  - {at: 3.970071s, client: 15, do: put, key: k1, number: 684}
+  - {at: 3.970173s, client: 8, do: put, key: k1, number: 686}
+  - {at: 4.009765s, client: 3, do: put, key: k1, number: 180}
+  - {at: 4.206727s, client: 8, do: put, key: k1, number: 129}
+  - {at: 4.225141s, client: 9, do: again, number: 554}
+  - {at: 4.301924s, client: 11, do: again, number: 553}
+  - {at: 4.427382s, client: 15, do: put, key: k1, number: 298}
+  - {at: 4.451103s, client: 15, do: put, key: k1, number: 458, keyed: true}
+  - {at: 4.452099s, client: 15, do: again, number: 555}
+  - {at: 4.698697s, client: 15, do: put, key: k1, number: 694}
+  - {at: 4.699521s, client: 9, do: put, key: k1, number: 692}
+  - {at: 4.701496s, client: 8, do: get-at, key: k1, node: 2, number: 691}
+  - {at: 4.701744s, client: 8, do: get-at, key: k1, node: 1, number: 695}
+  - {at: 4.702306s, client: 1, do: get-at, key: k1, node: 1, number: 689}
+  - {at: 4.702364s, client: 2, do: get-at, key: k1, node: 2, number: 693}
+  - {at: 4.703705s, client: 13, do: put, key: k1, number: 688}
+  - {at: 4.703722s, client: 1, do: put, key: k1, number: 690}
+  - {at: 4.765371s, client: 3, do: put, key: k1, number: 205}
+  - {at: 4.785721s, client: 10, do: put, key: k1, number: 266}
+  - {at: 4.923766s, client: 4, do: put, key: k1, number: 461}
+  - {at: 4.96243s, client: 9, do: put, key: k1, number: 202}
+  - {at: 4.970091s, client: 12, do: put, key: k1, number: 8}
+  - {at: 4.997211s, client: 10, do: list, key: k1, number: 9}
+  - {at: 5.18164s, client: 13, do: put-if-present, key: k1, number: 282}
+  - {at: 5.280311s, client: 14, do: put, key: k1, number: 440, keyed: true}
+  - {at: 5.286199s, client: 1, do: again, number: 556}
+  - {at: 5.28647s, client: 13, do: get-at, key: k1, node: 1, number: 701}
+  - {at: 5.286665s, client: 5, do: put, key: k1, number: 698}
+  - {at: 5.287274s, client: 9, do: put, key: k1, number: 700}
+  - {at: 5.287565s, client: 8, do: put, key: k1, number: 696}
+  - {at: 5.288714s, client: 6, do: get-at, key: k1, node: 2, number: 697}
+  - {at: 5.288969s, client: 15, do: put, key: k1, number: 702}
+  - {at: 5.288982s, client: 16, do: get-at, key: k1, node: 2, number: 699}
+  - {at: 5.290859s, client: 15, do: get-at, key: k1, node: 2, number: 703}
+  - {at: 5.319391s, client: 9, do: put, key: k1, number: 106}
+  - {at: 5.507438s, client: 14, do: put, key: k1, number: 274}
+  - {at: 5.624474s, client: 4, do: put, key: k1, number: 105}
+  - {at: 5.644114s, client: 7, do: put, key: k1, number: 222, keyed: true}
+  - {at: 5.670731s, client: 2, do: list, key: k1, number: 524}
+  - {at: 5.70462s, client: 10, do: put-if-present, key: k1, number: 460}
+  - {at: 5.857902s, client: 4, do: put, key: k1, number: 495, keyed: true}
+  - {at: 6.071293s, client: 11, do: put-if-present, key: k1, number: 473}
+  - {at: 6.11002s, client: 3, do: again, number: 558}
+  - {at: 6.207498s, client: 7, do: put, key: k1, number: 31, keyed: true}
+  - {at: 6.215415s, client: 9, do: put-if-present, key: k1, number: 223}
+  - {at: 6.230831s, client: 14, do: put, key: k1, number: 272}
+  - {at: 6.233931s, client: 16, do: list, key: k1, number: 32}
+  - {at: 6.390041s, client: 2, do: again, number: 559}
+  - {at: 6.590114s, client: 5, do: again, number: 557}
+  - {at: 6.641814s, client: 13, do: txn, key: k1, number: 113}
+  - {at: 6.685826s, client: 4, do: get-at, key: k1, node: 3, number: 114}
+  - {at: 6.890076s, client: 2, do: put, key: k1, number: 400}
+  - {at: 6.90995s, client: 15, do: put-if-present, key: k1, number: 297}
+  - {at: 7.070519s, client: 8, do: txn, key: k1, number: 275}
+  - {at: 7.132275s, client: 6, do: put, key: k1, number: 98, keyed: true}
+  - {at: 7.353866s, client: 3, do: delete, key: k1, number: 122}
+  - {at: 7.803457s, client: 10, do: txn, key: k1, number: 127}
+  - {at: 7.831774s, client: 5, do: get-at, key: k1, node: 2, number: 128}
+  - {at: 7.970031s, client: 15, do: again, number: 560}
+  - {at: 8.085808s, client: 7, do: put, key: k1, number: 191, keyed: true}
+  - {at: 8.091206s, client: 6, do: again, number: 561}
+  - {at: 8.192504s, client: 6, do: put, key: k1, number: 145}
+  - {at: 8.205747s, client: 4, do: put, key: k1, number: 418}
+  - {at: 8.229275s, client: 3, do: put-if-present, key: k1, number: 408}
+  - {at: 8.431124s, client: 5, do: put, key: k1, number: 164}
+  - {at: 8.649527s, client: 16, do: put, key: k1, number: 486}
+  - {at: 8.864269s, client: 9, do: put, key: k1, number: 133}
+  - {at: 9.033607s, client: 7, do: delete, key: k1, number: 268}
+  - {at: 9.328821s, client: 16, do: put, key: k1, number: 411, keyed: true}
+  - {at: 9.394821s, client: 6, do: txn, key: k1, number: 426}
+  - {at: 9.422077s, client: 7, do: put, key: k1, number: 488, keyed: true}
+  - {at: 9.431317s, client: 2, do: again, number: 563}
+  - {at: 9.489102s, client: 1, do: put, key: k1, number: 519, keyed: true}
+  - {at: 9.576265s, client: 15, do: put, key: k1, number: 353}
+  - {at: 9.609647s, client: 4, do: put, key: k1, number: 93}
+  - {at: 9.715634s, client: 8, do: again, number: 562}
+  - {at: 9.72008s, client: 10, do: again, number: 564}
+  - {at: 10.062978s, client: 2, do: put, key: k1, number: 169}
+  - {at: 10.073187s, client: 5, do: put, key: k1, number: 70}
+  - {at: 10.084772s, client: 12, do: get, key: k1, number: 71}
+  - {at: 10.165824s, client: 4, do: put, key: k1, number: 177}
+  - {at: 10.18058s, client: 12, do: list, key: k1, number: 178}
+  - {at: 10.213119s, client: 6, do: put, key: k1, number: 383}
+  - {at: 10.346793s, client: 15, do: put, key: k1, number: 445}
+  - {at: 10.369268s, client: 6, do: put-if-absent, key: k1, number: 437}
+  - {at: 10.411853s, client: 1, do: put, key: k1, number: 44, keyed: true}
+  - {at: 10.451871s, client: 1, do: get, key: k1, number: 45}
+  - {at: 10.477308s, client: 8, do: put, key: k1, number: 518, keyed: true}
+  - {at: 10.589256s, client: 3, do: again, number: 566}
+  - {at: 10.606342s, client: 3, do: again, number: 565}
+  - {at: 10.792267s, client: 5, do: put, key: k1, number: 79, keyed: true}
+  - {at: 10.79407s, client: 3, do: again, number: 567}
+  - {at: 10.832349s, client: 15, do: get, key: k1, number: 80}
+  - {at: 11.264986s, client: 10, do: put, key: k1, number: 250, keyed: true}
+  - {at: 11.269858s, client: 13, do: again, number: 568}
+  - {at: 11.519785s, client: 8, do: txn, key: k1, number: 55}
+  - {at: 11.526136s, client: 5, do: put, key: k1, number: 296}
+  - {at: 12.261039s, client: 6, do: put, key: k1, number: 540, keyed: true}
+  - {at: 12.285747s, client: 7, do: put, key: k1, number: 88}
+  - {at: 12.396698s, client: 12, do: put-if-present, key: k1, number: 60, keyed: true}
+  - {at: 12.398677s, client: 3, do: again, number: 570}
+  - {at: 12.449148s, client: 2, do: put, key: k1, number: 535}
+  - {at: 12.479381s, client: 8, do: put-if-present, key: k1, number: 142, keyed: true}
+  - {at: 12.483503s, client: 5, do: get-at, key: k1, node: 1, number: 536}
+  - {at: 12.487684s, client: 7, do: again, number: 571}
+  - {at: 12.605248s, client: 6, do: again, number: 569}
+  - {at: 12.632697s, client: 10, do: put, key: k1, number: 53}
+  - {at: 13.075716s, client: 5, do: put, key: k1, number: 107}
+  - {at: 13.404128s, client: 2, do: put-if-present, key: k1, number: 262, keyed: true}
+  - {at: 13.413728s, client: 2, do: again, number: 572}
+  - {at: 13.42004s, client: 9, do: put, key: k1, number: 392}
+  - {at: 13.420092s, client: 4, do: put, key: k1, number: 225}
+  - {at: 13.446735s, client: 1, do: delete, key: k1, number: 239}
+  - {at: 13.594203s, client: 16, do: put, key: k1, number: 424, keyed: true}
+  - {at: 13.604092s, client: 4, do: again, number: 573}
+  - {at: 14.198128s, client: 14, do: put, key: k1, number: 218}
+  - {at: 14.210326s, client: 13, do: list, key: k1, number: 219}
+  - {at: 14.317677s, client: 13, do: put, key: k1, number: 5}
+  - {at: 14.31946s, client: 1, do: get-stale, key: k1, node: 4, number: 6}
+  - {at: 14.431243s, client: 4, do: put-if-present, key: k1, number: 110, keyed: true}
+  - {at: 14.436271s, client: 8, do: again, number: 574}
+  - {at: 14.440164s, client: 2, do: put, key: k1, number: 40}
+  - {at: 14.476393s, client: 9, do: list, key: k1, number: 111}
+  - {at: 14.655944s, client: 4, do: put, key: k1, number: 288}
+  - {at: 14.672619s, client: 4, do: get-at, key: k1, node: 3, number: 289}
+  - {at: 15.10564s, client: 1, do: txn, key: k1, number: 508}
+  - {at: 15.162443s, client: 2, do: put, key: k1, number: 82}
+  - {at: 15.337478s, client: 2, do: put, key: k1, number: 15}
+  - {at: 15.392027s, client: 1, do: put, key: k1, number: 360}
+  - {at: 15.43394s, client: 16, do: txn, key: k1, number: 348}
+  - {at: 15.475061s, client: 8, do: put, key: k1, number: 446}
+  - {at: 15.540857s, client: 13, do: put, key: k1, number: 56, keyed: true}
+  - {at: 15.545106s, client: 12, do: again, number: 575}
+  - {at: 15.563651s, client: 13, do: pages, node: 1, number: 57}
+  - {at: 15.64221s, client: 4, do: put, key: k1, number: 147, keyed: true}
+  - {at: 15.650136s, client: 7, do: again, number: 576}
+  - {at: 15.779735s, client: 7, do: txn, key: k1, number: 320}
+  - {at: 15.819523s, client: 9, do: put, key: k1, number: 363}
+  - {at: 15.860347s, client: 9, do: put, key: k1, number: 385}
+  - {at: 15.978972s, client: 12, do: put, key: k1, number: 200}
+  - {at: 16.072341s, client: 2, do: put, key: k1, number: 284}
+  - {at: 16.160525s, client: 8, do: put, key: k1, number: 494, keyed: true}
+  - {at: 16.161298s, client: 6, do: again, number: 577}
+  - {at: 16.235792s, client: 3, do: put-if-absent, key: k1, number: 457, keyed: true}
+  - {at: 16.275657s, client: 10, do: put, key: k1, number: 466}
+  - {at: 16.321343s, client: 10, do: put, key: k1, number: 155}
+  - {at: 16.332444s, client: 5, do: put, key: k1, number: 435}
+  - {at: 16.463628s, client: 4, do: txn, key: k1, number: 409}
+  - {at: 16.526903s, client: 16, do: put, key: k1, number: 47}
+  - {at: 16.567538s, client: 2, do: list, key: k1, number: 48}
+  - {at: 16.634195s, client: 16, do: again, number: 578}
+  - {at: 17.007976s, client: 12, do: put, key: k1, number: 438}
+  - {at: 17.050209s, client: 6, do: put-if-present, key: k1, number: 179}
+  - {at: 17.083171s, client: 14, do: put, key: k1, number: 1, keyed: true}
+  - {at: 17.111907s, client: 2, do: put, key: k1, number: 101}
+  - {at: 17.11781s, client: 4, do: put, key: k1, number: 415}
+  - {at: 17.272429s, client: 11, do: txn, key: k1, number: 94}
+  - {at: 17.309757s, client: 8, do: put, key: k1, number: 35}
+  - {at: 17.411008s, client: 16, do: delete, key: k1, number: 59, keyed: true}
+  - {at: 17.597358s, client: 11, do: txn, key: k1, number: 149}
+  - {at: 17.653665s, client: 11, do: put-if-present, key: k1, number: 294, keyed: true}
+  - {at: 17.660055s, client: 16, do: again, number: 581}
+  - {at: 17.669684s, client: 2, do: get-at, key: k1, node: 2, number: 295}
+  - {at: 17.934676s, client: 5, do: put, key: k1, number: 163}
+  - {at: 17.987045s, client: 7, do: put, key: k1, number: 276}
+  - {at: 18.015716s, client: 5, do: again, number: 579}
+  - {at: 18.086881s, client: 12, do: put-if-present, key: k1, number: 318}
+  - {at: 18.152598s, client: 15, do: again, number: 580}
+  - {at: 18.212485s, client: 10, do: put-if-present, key: k1, number: 52}
+  - {at: 18.228756s, client: 12, do: put, key: k1, number: 482}
+  - {at: 18.237953s, client: 3, do: get-at, key: k1, node: 2, number: 483}
+  - {at: 18.287271s, client: 5, do: add, node: 4, number: 543}
+  - {at: 18.299281s, client: 12, do: put, key: k1, number: 81, keyed: true}
+  - {at: 18.464046s, client: 15, do: again, number: 582}
+  - {at: 18.572769s, client: 1, do: put, key: k1, number: 522}
+  - {at: 18.584187s, client: 4, do: get-at, key: k1, node: 4, number: 523}
+  - {at: 18.685857s, client: 16, do: txn, key: k1, number: 329}
+  - {at: 18.734426s, client: 5, do: put, key: k1, number: 39}
+  - {at: 18.928734s, client: 4, do: put, key: k1, number: 231}
+  - {at: 18.972277s, client: 14, do: put, key: k1, number: 170, keyed: true}
+  - {at: 18.97792s, client: 15, do: again, number: 583}
+  - {at: 18.988751s, client: 13, do: put, key: k1, number: 305}
+  - {at: 18.991061s, client: 8, do: pages, number: 306}
+  - {at: 19.200629s, client: 16, do: put, key: k1, number: 537, keyed: true}
+  - {at: 19.209961s, client: 12, do: again, number: 584}
+  - {at: 19.213084s, client: 6, do: get-at, key: k1, node: 2, number: 538}
+  - {at: 19.380256s, client: 2, do: put, key: k1, number: 355}
+  - {at: 19.578772s, client: 14, do: put, key: k1, number: 196}
+  - {at: 19.709121s, client: 1, do: put, key: k1, number: 514}
+  - {at: 19.972941s, client: 4, do: put, key: k1, number: 224}
+  - {at: 20.146144s, client: 8, do: put, key: k1, number: 14}
+  - {at: 20.159651s, client: 5, do: put, key: k1, number: 481, keyed: true}
+  - {at: 20.372697s, client: 10, do: put, key: k1, number: 192}
+  - {at: 20.394553s, client: 13, do: put, key: k1, number: 249}
+  - {at: 20.492574s, client: 7, do: put, key: k1, number: 29}
+  - {at: 20.498322s, client: 16, do: get-at, key: k1, node: 1, number: 30}
+  - {at: 20.644434s, client: 2, do: put, key: k1, number: 405}
+  - {at: 20.676148s, client: 15, do: again, number: 585}
+  - {at: 20.771978s, client: 14, do: put, key: k1, number: 525}
+  - {at: 20.892046s, client: 6, do: put-if-present, key: k1, number: 165}
+  - {at: 20.91374s, client: 2, do: put, key: k1, number: 365}
+  - {at: 21.1141s, client: 1, do: put, key: k1, number: 307}
+  - {at: 21.145099s, client: 5, do: put, key: k1, number: 126}
+  - {at: 21.232274s, client: 11, do: put, key: k1, number: 316}
+  - {at: 21.244439s, client: 7, do: get-at, key: k1, node: 1, number: 317}
+  - {at: 21.338439s, client: 13, do: delete, key: k1, number: 33}
+  - {at: 21.375178s, client: 12, do: add, node: 3, number: 541}
+  - {at: 21.519451s, client: 10, do: put-if-present, key: k1, number: 162, keyed: true}
+  - {at: 21.525392s, client: 9, do: again, number: 586}
+  - {at: 21.574228s, client: 10, do: put, key: k1, number: 72}
+  - {at: 21.578023s, client: 14, do: put, key: k1, number: 151}
+  - {at: 21.61544s, client: 4, do: get-at, key: k1, node: 2, number: 73}
+  - {at: 21.706622s, client: 8, do: put, key: k1, number: 401}
+  - {at: 21.762116s, client: 10, do: put, key: k1, number: 324}
+  - {at: 21.766711s, client: 9, do: put, key: k1, number: 448, keyed: true}
+  - {at: 21.774643s, client: 16, do: again, number: 587}
+  - {at: 21.996014s, client: 12, do: put, key: k1, number: 412}
+  - {at: 22.119027s, client: 1, do: get-at, key: k1, node: 1, number: 183}
+  - {at: 22.322156s, client: 10, do: put-if-present, key: k1, number: 309, keyed: true}
+  - {at: 22.344782s, client: 9, do: again, number: 588}
+  - {at: 22.804487s, client: 13, do: put, key: k1, number: 186, keyed: true}
+  - {at: 22.875739s, client: 3, do: put, key: k1, number: 273, keyed: true}
+  - {at: 23.156261s, client: 11, do: put, key: k1, number: 229}
+  - {at: 23.221819s, client: 9, do: promote, node: 4, number: 545}
+  - {at: 23.274881s, client: 16, do: again, number: 590}
+  - {at: 23.39865s, client: 11, do: again, number: 589}
+  - {at: 23.759361s, client: 16, do: delete, key: k1, number: 221}
+  - {at: 23.802649s, client: 8, do: put, key: k1, number: 332, keyed: true}
+  - {at: 24.22652s, client: 13, do: pages, number: 168}
+  - {at: 24.440741s, client: 2, do: put, key: k1, number: 396}
+  - {at: 24.441553s, client: 2, do: list, key: k1, number: 397}
+  - {at: 24.558486s, client: 11, do: again, number: 591}
+  - {at: 24.667207s, client: 9, do: put, key: k1, number: 36}
+  - {at: 24.736136s, client: 4, do: delete, key: k1, number: 116}
+  - {at: 25.109686s, client: 10, do: put, key: k1, number: 17}
+  - {at: 25.141179s, client: 7, do: put, key: k1, number: 388}
+  - {at: 25.151877s, client: 1, do: put, key: k1, number: 140}
+  - {at: 25.18213s, client: 3, do: put, key: k1, number: 393}
+  - {at: 25.258279s, client: 4, do: txn, key: k1, number: 452}
+  - {at: 25.33186s, client: 8, do: put-if-present, key: k1, number: 484}
+  - {at: 25.398965s, client: 14, do: put, key: k1, number: 235}
+  - {at: 25.867528s, client: 14, do: put, key: k1, number: 301}
+  - {at: 25.941675s, client: 13, do: put, key: k1, number: 257}
+  - {at: 25.969219s, client: 1, do: backup, node: 1, target: leader, number: 661}
+  - {at: 26.044183s, client: 1, do: txn, key: k1, number: 176}
+  - {at: 26.211743s, client: 14, do: remove, node: 4, number: 546}
+  - {at: 26.275101s, client: 15, do: put, key: k1, number: 436}
+  - {at: 26.539399s, client: 2, do: put, key: k1, number: 280}
+  - {at: 27.214331s, client: 16, do: put, key: k1, number: 87}
+  - {at: 27.364145s, client: 1, do: put, key: k1, number: 26, keyed: true}
+  - {at: 27.418067s, client: 12, do: put, key: k1, number: 256}
+  - {at: 27.465613s, client: 8, do: put, key: k1, number: 419, keyed: true}
+  - {at: 27.471874s, client: 13, do: again, number: 593}
+  - {at: 27.546371s, client: 8, do: txn, key: k1, number: 330}
+  - {at: 27.636329s, client: 1, do: put, key: k1, number: 378, keyed: true}
+  - {at: 27.637819s, client: 14, do: put-if-present, key: k1, number: 432}
+  - {at: 27.641057s, client: 10, do: get, key: k1, number: 379}
+  - {at: 27.704069s, client: 15, do: put, key: k1, number: 34}
+  - {at: 27.795915s, client: 16, do: put, key: k1, number: 310}
+  - {at: 27.870276s, client: 5, do: again, number: 592}
+  - {at: 28.051729s, client: 16, do: again, number: 594}
+  - {at: 28.267703s, client: 8, do: transfer, node: 2, number: 547}
+  - {at: 28.344802s, client: 7, do: put, key: k1, number: 241}
+  - {at: 28.535914s, client: 9, do: put, key: k1, number: 485, keyed: true}
+  - {at: 28.544671s, client: 5, do: again, number: 595}
+  - {at: 28.694193s, client: 16, do: put, key: k1, number: 509}
+  - {at: 28.700155s, client: 9, do: put, key: k1, number: 203}
+  - {at: 28.7014s, client: 1, do: get-stale, key: k1, node: 1, number: 204}
+  - {at: 28.747717s, client: 15, do: delete, key: k1, number: 512}
+  - {at: 28.935356s, client: 1, do: put, key: k1, number: 212}
+  - {at: 29.127389s, client: 4, do: put, key: k1, number: 41, keyed: true}
+  - {at: 29.141047s, client: 11, do: put-if-absent, key: k1, number: 468}
+  - {at: 29.325497s, client: 10, do: again, number: 596}
+  - {at: 29.336461s, client: 14, do: put, key: k1, number: 371, keyed: true}
+  - {at: 29.339717s, client: 13, do: again, number: 597}
+  - {at: 29.379323s, client: 11, do: get, key: k1, number: 372}
+  - {at: 29.427809s, client: 12, do: put, key: k1, number: 96}
+  - {at: 29.534155s, client: 11, do: put, key: k1, number: 420}
+  - {at: 29.553604s, client: 9, do: put, key: k1, number: 506}
+  - {at: 29.565933s, client: 16, do: put, key: k1, number: 227, keyed: true}
+  - {at: 29.633735s, client: 13, do: put, key: k1, number: 263, keyed: true}
+  - {at: 29.675321s, client: 9, do: put, key: k1, number: 299, keyed: true}
+  - {at: 29.682822s, client: 1, do: again, number: 600}
+  - {at: 29.739781s, client: 3, do: again, number: 598}
+  - {at: 29.912751s, client: 10, do: again, number: 599}
+  - {at: 30.010473s, client: 9, do: put, key: k1, number: 521}
+  - {at: 30.130946s, client: 2, do: delete, key: k1, number: 217, keyed: true}
+  - {at: 30.131425s, client: 3, do: again, number: 601}
+  - {at: 30.367076s, client: 12, do: put-if-present, key: k1, number: 477}
+  - {at: 30.513624s, client: 1, do: txn, key: k1, number: 410}
+  - {at: 30.614628s, client: 11, do: put, key: k1, number: 480}
+  - {at: 30.686293s, client: 2, do: put-if-present, key: k1, number: 109}
+  - {at: 31.010591s, client: 4, do: put-if-absent, key: k1, number: 99, keyed: true}
+  - {at: 31.01978s, client: 8, do: again, number: 602}
+  - {at: 31.045276s, client: 4, do: put, key: k1, number: 455}
+  - {at: 31.05124s, client: 8, do: get-at, key: k1, node: 4, number: 100}
+  - {at: 31.227203s, client: 6, do: delete, key: k1, number: 236, keyed: true}
+  - {at: 31.230566s, client: 6, do: again, number: 603}
+  - {at: 31.345979s, client: 12, do: list, key: k1, number: 68}
+  - {at: 31.370784s, client: 1, do: put, key: k1, number: 394}
+  - {at: 31.39384s, client: 3, do: put, key: k1, number: 214}
+  - {at: 31.446845s, client: 16, do: put, key: k1, number: 343, keyed: true}
+  - {at: 31.455477s, client: 11, do: again, number: 604}
+  - {at: 31.491071s, client: 8, do: put, key: k1, number: 135}
+  - {at: 31.493613s, client: 11, do: get-stale, key: k1, node: 3, number: 136}
+  - {at: 31.81685s, client: 11, do: promote, node: 4, number: 544}
+  - {at: 31.866573s, client: 3, do: put, key: k1, number: 350}
+  - {at: 31.867208s, client: 12, do: past, number: 351}
+  - {at: 31.911811s, client: 4, do: put, key: k1, number: 143}
+  - {at: 32.063192s, client: 12, do: put, key: k1, number: 431}
+  - {at: 32.094755s, client: 8, do: put, key: k1, number: 63, keyed: true}
+  - {at: 32.097141s, client: 7, do: again, number: 605}
+  - {at: 32.171966s, client: 13, do: put, key: k1, number: 18, keyed: true}
+  - {at: 32.17425s, client: 3, do: list, key: k1, number: 19}
+  - {at: 32.17997s, client: 8, do: again, number: 606}
+  - {at: 32.516267s, client: 12, do: put, key: k1, number: 425}
+  - {at: 32.69035s, client: 11, do: put, key: k1, number: 85, keyed: true}
+  - {at: 32.698973s, client: 12, do: again, number: 607}
+  - {at: 32.749588s, client: 10, do: delete, key: k1, number: 10, keyed: true}
+  - {at: 32.756796s, client: 10, do: again, number: 608}
+  - {at: 32.765237s, client: 10, do: put, key: k1, number: 119}
+  - {at: 32.797525s, client: 8, do: put, key: k1, number: 354}
+  - {at: 33.172862s, client: 11, do: put, key: k1, number: 390, keyed: true}
+  - {at: 33.333229s, client: 4, do: put, key: k1, number: 174}
+  - {at: 33.362676s, client: 7, do: put, key: k1, number: 285, keyed: true}
+  - {at: 33.374239s, client: 9, do: again, number: 610}
+  - {at: 33.456158s, client: 4, do: again, number: 609}
+  - {at: 33.634015s, client: 2, do: txn, key: k1, number: 327}
+  - {at: 34.072575s, client: 1, do: put, key: k1, number: 319}
+  - {at: 34.104859s, client: 7, do: put, key: k1, number: 344}
+  - {at: 34.12298s, client: 2, do: put, key: k1, number: 185}
+  - {at: 34.546684s, client: 16, do: txn, key: k1, number: 449}
+  - {at: 34.602224s, client: 11, do: list, key: k1, number: 74}
+  - {at: 34.620104s, client: 3, do: put, key: k1, number: 259}
+  - {at: 34.648769s, client: 12, do: get, key: k1, number: 260}
+  - {at: 34.683711s, client: 14, do: txn, key: k1, number: 213, keyed: true}
+  - {at: 34.806879s, client: 6, do: put, key: k1, number: 321}
+  - {at: 34.815281s, client: 9, do: put, key: k1, number: 46}
+  - {at: 34.992738s, client: 11, do: put, key: k1, number: 502}
+  - {at: 35.0326s, client: 3, do: put-if-absent, key: k1, number: 152}
+  - {at: 35.167427s, client: 9, do: put, key: k1, number: 462}
+  - {at: 35.186303s, client: 15, do: put, key: k1, number: 474, keyed: true}
+  - {at: 35.19259s, client: 11, do: again, number: 612}
+  - {at: 35.251727s, client: 9, do: put, key: k1, number: 234}
+  - {at: 35.464127s, client: 3, do: txn, key: k1, number: 369}
+  - {at: 35.472691s, client: 3, do: put, key: k1, number: 2, keyed: true}
+  - {at: 35.58646s, client: 13, do: again, number: 611}
+  - {at: 35.593855s, client: 2, do: put-if-present, key: k1, number: 443}
+  - {at: 35.63155s, client: 13, do: put, key: k1, number: 376, keyed: true}
+  - {at: 35.638228s, client: 3, do: again, number: 614}
+  - {at: 36.027071s, client: 6, do: put-if-present, key: k1, number: 271, keyed: true}
+  - {at: 36.060369s, client: 7, do: put, key: k1, number: 387, keyed: true}
+  - {at: 36.065069s, client: 13, do: again, number: 616}
+  - {at: 36.163564s, client: 4, do: put, key: k1, number: 21}
+  - {at: 36.185983s, client: 10, do: txn, key: k1, number: 447, keyed: true}
+  - {at: 36.19309s, client: 1, do: list, key: k1, number: 22}
+  - {at: 36.19331s, client: 13, do: again, number: 617}
+  - {at: 36.217069s, client: 13, do: again, number: 613}
+  - {at: 36.430642s, client: 2, do: txn, key: k1, number: 123}
+  - {at: 36.43622s, client: 6, do: put, key: k1, number: 258}
+  - {at: 36.551462s, client: 15, do: put, key: k1, number: 539, keyed: true}
+  - {at: 36.561435s, client: 2, do: txn, key: k1, number: 232}
+  - {at: 36.567409s, client: 12, do: again, number: 615}
+  - {at: 36.582414s, client: 14, do: get-at, key: k1, node: 4, number: 233}
+  - {at: 36.700449s, client: 4, do: again, number: 618}
+  - {at: 36.723065s, client: 10, do: put, key: k1, number: 528, keyed: true}
+  - {at: 36.732918s, client: 11, do: get, key: k1, number: 529}
+  - {at: 36.831011s, client: 14, do: put, key: k1, number: 265}
+  - {at: 37.002305s, client: 1, do: delete, key: k1, number: 7}
+  - {at: 37.165078s, client: 4, do: again, number: 619}
+  - {at: 37.45025s, client: 7, do: put, key: k1, number: 322, keyed: true}
+  - {at: 37.454828s, client: 12, do: again, number: 620}
+  - {at: 37.499158s, client: 16, do: txn, key: k1, number: 240}
+  - {at: 37.501448s, client: 8, do: get-at, key: k1, node: 4, number: 323}
+  - {at: 37.957934s, client: 9, do: put, key: k1, number: 120}
+  - {at: 38.041763s, client: 9, do: put, key: k1, number: 166, keyed: true}
+  - {at: 38.055581s, client: 6, do: pages, number: 167}
+  - {at: 38.203821s, client: 7, do: put, key: k1, number: 347}
+  - {at: 38.325515s, client: 10, do: put-if-present, key: k1, number: 313}
+  - {at: 38.338085s, client: 6, do: put, key: k1, number: 402}
+  - {at: 38.519046s, client: 5, do: put, key: k1, number: 434}
+  - {at: 38.660476s, client: 4, do: put, key: k1, number: 117}
+  - {at: 38.712781s, client: 12, do: past, number: 118}
+  - {at: 38.746643s, client: 5, do: again, number: 621}
+  - {at: 38.931511s, client: 3, do: put, key: k1, number: 23}
+  - {at: 39.199753s, client: 10, do: put, key: k1, number: 38}
+  - {at: 39.244088s, client: 12, do: remove, node: 3, number: 542}
+  - {at: 39.386864s, client: 7, do: put, key: k1, number: 336}
+  - {at: 39.57668s, client: 1, do: put, key: k1, number: 374}
+  - {at: 39.815597s, client: 12, do: put, key: k1, number: 16}
+  - {at: 39.921618s, client: 5, do: put, key: k1, number: 370}
+  - {at: 40.045326s, client: 2, do: put, key: k1, number: 515, keyed: true}
+  - {at: 40.047263s, client: 9, do: again, number: 622}
+  - {at: 40.054713s, client: 15, do: put-if-present, key: k1, number: 444}
+  - {at: 40.058731s, client: 1, do: list, key: k1, number: 516}
+  - {at: 40.354238s, client: 7, do: put, key: k1, number: 335, keyed: true}
+  - {at: 40.358427s, client: 9, do: again, number: 623}
+  - {at: 40.509254s, client: 7, do: put, key: k1, number: 254, keyed: true}
+  - {at: 40.622225s, client: 7, do: get-at, key: k1, node: 4, number: 292}
+  - {at: 40.707848s, client: 11, do: put, key: k1, number: 230}
+  - {at: 40.787292s, client: 1, do: put, key: k1, number: 91}
+  - {at: 40.878207s, client: 8, do: again, number: 624}
+  - {at: 41.085186s, client: 9, do: put, key: k1, number: 246, keyed: true}
+  - {at: 41.094312s, client: 3, do: again, number: 625}
+  - {at: 41.214612s, client: 16, do: put, key: k1, number: 517, keyed: true}
+  - {at: 41.277374s, client: 14, do: put-if-absent, key: k1, number: 187}
+  - {at: 41.278281s, client: 7, do: list, key: k1, number: 188}
+  - {at: 41.431389s, client: 15, do: put, key: k1, number: 153}
+  - {at: 41.485405s, client: 8, do: txn, key: k1, number: 189}
+  - {at: 41.539264s, client: 11, do: put, key: k1, number: 84}
+  - {at: 41.596862s, client: 4, do: put, key: k1, number: 131}
+  - {at: 41.813284s, client: 6, do: again, number: 626}
+  - {at: 41.929906s, client: 3, do: txn, key: k1, number: 237}
+  - {at: 41.967907s, client: 8, do: put, key: k1, number: 382}
+  - {at: 41.980019s, client: 16, do: list, key: k1, number: 238}
+  - {at: 42.109396s, client: 7, do: put, key: k1, number: 377, keyed: true}
+  - {at: 42.114339s, client: 12, do: again, number: 627}
+  - {at: 42.520955s, client: 3, do: put, key: k1, number: 255}
+  - {at: 42.641602s, client: 9, do: put-if-present, key: k1, number: 243, keyed: true}
+  - {at: 42.824932s, client: 9, do: txn, key: k1, number: 338, keyed: true}
+  - {at: 42.828637s, client: 11, do: again, number: 629}
+  - {at: 42.971781s, client: 12, do: txn, key: k1, number: 76}
+  - {at: 43.002603s, client: 12, do: delete, key: k1, number: 417}
+  - {at: 43.013859s, client: 3, do: put, key: k1, number: 459}
+  - {at: 43.02976s, client: 1, do: put, key: k1, number: 144}
+  - {at: 43.281314s, client: 2, do: put, key: k1, number: 51, keyed: true}
+  - {at: 43.31653s, client: 13, do: delete, key: k1, number: 220}
+  - {at: 43.396076s, client: 11, do: put, key: k1, number: 97}
+  - {at: 43.402092s, client: 1, do: again, number: 628}
+  - {at: 43.535917s, client: 11, do: put, key: k1, number: 242}
+  - {at: 43.623911s, client: 6, do: get-at, key: k1, node: 1, number: 291}
+  - {at: 43.691913s, client: 9, do: put, key: k1, number: 507, keyed: true}
+  - {at: 43.69774s, client: 9, do: again, number: 631}
+  - {at: 43.750721s, client: 16, do: again, number: 630}
+  - {at: 43.863838s, client: 3, do: put, key: k1, number: 283}
+  - {at: 43.964006s, client: 11, do: put, key: k1, number: 326}
+  - {at: 43.967704s, client: 6, do: put-if-present, key: k1, number: 112}
+  - {at: 44.55757s, client: 1, do: backup, node: 1, number: 660}
+  - {at: 44.74095s, client: 8, do: put, key: k1, number: 471}
+  - {at: 44.843169s, client: 2, do: put, key: k1, number: 364}
+  - {at: 44.858671s, client: 9, do: put, key: k1, number: 264}
+  - {at: 45.000361s, client: 10, do: put, key: k1, number: 391}
+  - {at: 45.061078s, client: 13, do: put, key: k1, number: 95}
+  - {at: 45.148273s, client: 12, do: txn, key: k1, number: 453}
+  - {at: 45.379691s, client: 6, do: put-if-present, key: k1, number: 75}
+  - {at: 45.39211s, client: 11, do: put, key: k1, number: 463}
+  - {at: 45.614972s, client: 7, do: delete, key: k1, number: 531}
+  - {at: 45.622849s, client: 4, do: past, number: 532}
+  - {at: 45.678579s, client: 11, do: put, key: k1, number: 456}
+  - {at: 45.709656s, client: 10, do: put, key: k1, number: 42}
+  - {at: 45.81525s, client: 4, do: put, key: k1, number: 132}
+  - {at: 45.829067s, client: 10, do: put-if-present, key: k1, number: 124, keyed: true}
+  - {at: 45.838903s, client: 5, do: delete, key: k1, number: 427}
+  - {at: 45.877605s, client: 9, do: get-at, key: k1, node: 1, number: 125}
+  - {at: 45.932133s, client: 16, do: put, key: k1, number: 433, keyed: true}
+  - {at: 45.937515s, client: 10, do: again, number: 633}
+  - {at: 46.251869s, client: 6, do: put, key: k1, number: 496}
+  - {at: 46.260379s, client: 11, do: get, key: k1, number: 497}
+  - {at: 46.31351s, client: 12, do: again, number: 632}
+  - {at: 46.35824s, client: 14, do: delete, key: k1, number: 103, keyed: true}
+  - {at: 46.442251s, client: 14, do: put, key: k1, number: 337}
+  - {at: 46.517792s, client: 15, do: put, key: k1, number: 77}
+  - {at: 46.560824s, client: 5, do: put, key: k1, number: 406}
+  - {at: 46.597355s, client: 12, do: again, number: 634}
+  - {at: 46.610421s, client: 9, do: put, key: k1, number: 493}
+  - {at: 46.633841s, client: 7, do: put-if-absent, key: k1, number: 11}
+  - {at: 46.670691s, client: 16, do: pages, number: 12}
+  - {at: 46.70027s, client: 1, do: put, key: k1, number: 439}
+  - {at: 46.846757s, client: 8, do: put, key: k1, number: 245}
+  - {at: 47.002113s, client: 1, do: put, key: k1, number: 277, keyed: true}
+  - {at: 47.00543s, client: 13, do: again, number: 635}
+  - {at: 47.017362s, client: 15, do: put, key: k1, number: 339}
+  - {at: 47.077512s, client: 16, do: put, key: k1, number: 286}
+  - {at: 47.121948s, client: 1, do: put-if-absent, key: k1, number: 54}
+  - {at: 47.182898s, client: 1, do: put-if-present, key: k1, number: 50}
+  - {at: 47.247377s, client: 12, do: put-if-present, key: k1, number: 314}
+  - {at: 47.262914s, client: 14, do: list, key: k1, number: 315}
+  - {at: 47.399227s, client: 10, do: put, key: k1, number: 4}
+  - {at: 47.474838s, client: 5, do: delete, key: k1, number: 138}
+  - {at: 47.592912s, client: 15, do: put, key: k1, number: 451}
+  - {at: 47.772691s, client: 10, do: put, key: k1, number: 513}
+  - {at: 47.815447s, client: 16, do: put, key: k1, number: 510}
+  - {at: 47.827164s, client: 10, do: list, key: k1, number: 511}
+  - {at: 47.856455s, client: 3, do: put, key: k1, number: 441}
+  - {at: 48.016229s, client: 6, do: put, key: k1, number: 381, keyed: true}
+  - {at: 48.017514s, client: 1, do: again, number: 636}
+  - {at: 48.025931s, client: 16, do: put, key: k1, number: 454}
+  - {at: 48.038955s, client: 16, do: put-if-present, key: k1, number: 66}
+  - {at: 48.041005s, client: 9, do: list, key: k1, number: 67}
+  - {at: 48.19411s, client: 8, do: put, key: k1, number: 49, keyed: true}
+  - {at: 48.199141s, client: 10, do: again, number: 637}
+  - {at: 48.224983s, client: 1, do: put, key: k1, number: 13, keyed: true}
+  - {at: 48.239959s, client: 15, do: put, key: k1, number: 175}
+  - {at: 48.254477s, client: 1, do: get, key: k1, number: 290}
+  - {at: 48.352031s, client: 2, do: get-at, key: k1, node: 4, number: 352}
+  - {at: 48.524672s, client: 6, do: put, key: k1, number: 414}
+  - {at: 48.629313s, client: 15, do: put-if-present, key: k1, number: 141, keyed: true}
+  - {at: 48.633706s, client: 2, do: put, key: k1, number: 269}
+  - {at: 48.64272s, client: 2, do: put-if-present, key: k1, number: 201}
+  - {at: 48.643066s, client: 3, do: put, key: k1, number: 311}
+  - {at: 48.651516s, client: 10, do: list, key: k1, number: 270}
+  - {at: 48.660243s, client: 4, do: put, key: k1, number: 472}
+  - {at: 48.690337s, client: 2, do: get-stale, key: k1, node: 4, number: 312}
+  - {at: 48.793952s, client: 16, do: put, key: k1, number: 520}
+  - {at: 49.056547s, client: 13, do: put, key: k1, number: 302}
+  - {at: 49.070822s, client: 3, do: list, key: k1, number: 303}
+  - {at: 49.11518s, client: 6, do: put-if-present, key: k1, number: 526}
+  - {at: 49.116617s, client: 6, do: get, key: k1, number: 527}
+  - {at: 49.126148s, client: 7, do: again, number: 638}
+  - {at: 49.128555s, client: 4, do: put-if-absent, key: k1, number: 209}
+  - {at: 49.169654s, client: 2, do: past, number: 210}
+  - {at: 49.186799s, client: 10, do: put-if-present, key: k1, number: 90, keyed: true}
+  - {at: 49.186889s, client: 2, do: again, number: 640}
+  - {at: 49.23387s, client: 14, do: put-if-absent, key: k1, number: 211, keyed: true}
+  - {at: 49.435492s, client: 4, do: again, number: 639}
+  - {at: 49.567248s, client: 13, do: put, key: k1, number: 375}
+  - {at: 49.738002s, client: 1, do: again, number: 641}
+  - {at: 49.742564s, client: 1, do: put, key: k1, number: 226}
+  - {at: 49.886954s, client: 4, do: get-at, key: k1, node: 2, number: 184}
+  - {at: 50.141107s, client: 9, do: put, key: k1, number: 148}
+  - {at: 50.417836s, client: 12, do: put, key: k1, number: 158}
+  - {at: 50.429197s, client: 14, do: get, key: k1, number: 159}
+  - {at: 50.471811s, client: 3, do: txn, key: k1, number: 467}
+  - {at: 50.499549s, client: 4, do: put, key: k1, number: 407}
+  - {at: 50.519637s, client: 6, do: put, key: k1, number: 304, keyed: true}
+  - {at: 50.559353s, client: 8, do: again, number: 642}
+  - {at: 50.670274s, client: 16, do: put, key: k1, number: 368}
+  - {at: 50.688533s, client: 5, do: put, key: k1, number: 331}
+  - {at: 50.731998s, client: 14, do: put-if-present, key: k1, number: 389, keyed: true}
+  - {at: 50.732221s, client: 6, do: again, number: 643}
+  - {at: 50.771166s, client: 8, do: put, key: k1, number: 287}
+  - {at: 50.996524s, client: 1, do: put, key: k1, number: 422}
+  - {at: 51.027363s, client: 15, do: get-at, key: k1, node: 1, number: 423}
+  - {at: 51.118677s, client: 14, do: put, key: k1, number: 86}
+  - {at: 51.284335s, client: 15, do: txn, key: k1, number: 325}
+  - {at: 51.371579s, client: 12, do: delete, key: k1, number: 357}
+  - {at: 51.516565s, client: 15, do: put, key: k1, number: 207}
+  - {at: 51.593263s, client: 7, do: put, key: k1, number: 308, keyed: true}
+  - {at: 51.66621s, client: 16, do: put, key: k1, number: 358}
+  - {at: 51.670264s, client: 7, do: put, key: k1, number: 293}
+  - {at: 51.675847s, client: 8, do: again, number: 644}
+  - {at: 51.901677s, client: 5, do: put, key: k1, number: 487}
+  - {at: 51.932672s, client: 11, do: put, key: k1, number: 361, keyed: true}
+  - {at: 51.938835s, client: 8, do: again, number: 645}
+  - {at: 51.972237s, client: 1, do: put, key: k1, number: 333}
+  - {at: 52.115626s, client: 11, do: put, key: k1, number: 102}
+  - {at: 52.117371s, client: 15, do: put, key: k1, number: 373}
+  - {at: 52.14498s, client: 7, do: txn, key: k1, number: 491}
+  - {at: 52.151039s, client: 3, do: put, key: k1, number: 78}
+  - {at: 52.212007s, client: 16, do: put, key: k1, number: 247}
+  - {at: 52.270711s, client: 16, do: put, key: k1, number: 121}
+  - {at: 52.318375s, client: 8, do: put, key: k1, number: 61}
+  - {at: 52.322931s, client: 3, do: put, key: k1, number: 197}
+  - {at: 52.345299s, client: 4, do: get, key: k1, number: 198}
+  - {at: 52.42578s, client: 14, do: txn, key: k1, number: 43}
+  - {at: 52.512269s, client: 14, do: put, key: k1, number: 37}
+  - {at: 52.685912s, client: 12, do: delete, key: k1, number: 154}
+  - {at: 52.820658s, client: 9, do: txn, key: k1, number: 139, keyed: true}
+  - {at: 52.90211s, client: 11, do: put, key: k1, number: 248}
+  - {at: 53.087284s, client: 1, do: put, key: k1, number: 334}
+  - {at: 53.10585s, client: 4, do: put, key: k1, number: 349}
+  - {at: 53.267439s, client: 1, do: put, key: k1, number: 62}
+  - {at: 53.540282s, client: 9, do: put, key: k1, number: 228}
+  - {at: 53.658814s, client: 9, do: put-if-present, key: k1, number: 150}
+  - {at: 53.668738s, client: 8, do: put, key: k1, number: 104, keyed: true}
+  - {at: 53.675066s, client: 10, do: again, number: 647}
+  - {at: 53.690664s, client: 10, do: put, key: k1, number: 450}
+  - {at: 53.77291s, client: 3, do: again, number: 646}
+  - {at: 53.839079s, client: 8, do: put, key: k1, number: 366}
+  - {at: 53.848418s, client: 9, do: get-at, key: k1, node: 2, number: 367}
+  - {at: 53.961758s, client: 9, do: put, key: k1, number: 20}
+  - {at: 54.019448s, client: 11, do: put, key: k1, number: 267, keyed: true}
+  - {at: 54.022188s, client: 9, do: again, number: 648}
+  - {at: 54.268437s, client: 16, do: put, key: k1, number: 403, keyed: true}
+  - {at: 54.272795s, client: 13, do: get-stale, key: k1, node: 3, number: 404}
+  - {at: 54.64072s, client: 13, do: put, key: k1, number: 181}
+  - {at: 54.677763s, client: 4, do: list, key: k1, number: 182}
+  - {at: 54.786925s, client: 5, do: put, key: k1, number: 69}
+  - {at: 54.789175s, client: 6, do: put-if-present, key: k1, number: 475}
+  - {at: 54.815495s, client: 5, do: again, number: 649}
+  - {at: 54.926566s, client: 10, do: put, key: k1, number: 244, keyed: true}
+  - {at: 55.114029s, client: 9, do: put, key: k1, number: 498}
+  - {at: 55.130478s, client: 2, do: past, number: 499}
+  - {at: 55.183303s, client: 13, do: put, key: k1, number: 190}
+  - {at: 55.373028s, client: 5, do: put, key: k1, number: 416}
+  - {at: 55.459459s, client: 4, do: put, key: k1, number: 503}
+  - {at: 55.50522s, client: 10, do: again, number: 650}
+  - {at: 55.892934s, client: 14, do: put, key: k1, number: 340, keyed: true}
+  - {at: 55.906828s, client: 2, do: put, key: k1, number: 137}
+  - {at: 56.195322s, client: 16, do: put, key: k1, number: 500, keyed: true}
+  - {at: 56.218738s, client: 13, do: put-if-present, key: k1, number: 24}
+  - {at: 56.220512s, client: 12, do: list, key: k1, number: 501}
+  - {at: 56.242246s, client: 7, do: again, number: 651}
+  - {at: 56.255807s, client: 14, do: get-at, key: k1, node: 3, number: 25}
+  - {at: 56.32655s, client: 7, do: txn, key: k1, number: 134, keyed: true}
+  - {at: 56.327935s, client: 10, do: again, number: 653}
+  - {at: 56.437611s, client: 6, do: put, key: k1, number: 359}
+  - {at: 56.721044s, client: 13, do: again, number: 652}
+  - {at: 56.795888s, client: 11, do: put, key: k1, number: 398}
+  - {at: 56.826668s, client: 2, do: put, key: k1, number: 413}
+  - {at: 56.993599s, client: 9, do: delete, key: k1, number: 146}
+  - {at: 57.07199s, client: 15, do: put, key: k1, number: 64}
+  - {at: 57.07797s, client: 11, do: get-stale, key: k1, node: 1, number: 65}
+  - {at: 57.115062s, client: 6, do: put-if-present, key: k1, number: 346, keyed: true}
+  - {at: 57.117408s, client: 6, do: again, number: 654}
+  - {at: 57.403576s, client: 9, do: put-if-present, key: k1, number: 328}
+  - {at: 57.444818s, client: 4, do: put, key: k1, number: 399}
+  - {at: 57.5374s, client: 5, do: txn, key: k1, number: 281}
+  - {at: 57.63815s, client: 2, do: delete, key: k1, number: 89}
+  - {at: 57.711999s, client: 6, do: put, key: k1, number: 27}
+  - {at: 57.75459s, client: 16, do: get, key: k1, number: 28}
+  - {at: 57.861651s, client: 8, do: put, key: k1, number: 476, keyed: true}
+  - {at: 57.863914s, client: 15, do: again, number: 655}
+  - {at: 58.027142s, client: 4, do: put, key: k1, number: 345}
+  - {at: 58.539351s, client: 12, do: put-if-absent, key: k1, number: 530}
+  - {at: 58.608213s, client: 1, do: put, key: k1, number: 208, keyed: true}
+  - {at: 58.623508s, client: 13, do: put, key: k1, number: 157}
+  - {at: 58.706187s, client: 5, do: put-if-absent, key: k1, number: 362}
+  - {at: 58.83047s, client: 13, do: put, key: k1, number: 300}
+  - {at: 58.845725s, client: 10, do: put-if-present, key: k1, number: 478}
+  - {at: 58.903996s, client: 11, do: again, number: 656}
+  - {at: 58.950587s, client: 4, do: put, key: k1, number: 428}
+  - {at: 58.999817s, client: 6, do: list, key: k1, number: 429}
+  - {at: 59.077182s, client: 15, do: put, key: k1, number: 464, keyed: true}
+  - {at: 59.078478s, client: 16, do: again, number: 657}
+  - {at: 59.104585s, client: 14, do: get-at, key: k1, node: 2, number: 465}
+  - {at: 59.165126s, client: 15, do: put-if-present, key: k1, number: 341}
+  - {at: 59.18337s, client: 12, do: put-if-present, key: k1, number: 3}
+  - {at: 59.217258s, client: 13, do: get-at, key: k1, node: 4, number: 342}
+  - {at: 59.396798s, client: 7, do: txn, key: k1, number: 356}
+  - {at: 59.398322s, client: 4, do: delete, key: k1, number: 130, keyed: true}
+  - {at: 59.406689s, client: 3, do: again, number: 658}
+  - {at: 59.523767s, client: 8, do: put, key: k1, number: 194}
+  - {at: 59.544997s, client: 7, do: get-at, key: k1, node: 3, number: 195}
+  - {at: 59.58408s, client: 14, do: put, key: k1, number: 206}
+  - {at: 59.68941s, client: 15, do: txn, key: k1, number: 489, keyed: true}
+  - {at: 59.69923s, client: 12, do: again, number: 659}
+  - {at: 59.734186s, client: 12, do: put, key: k1, number: 442}
+  - {at: 59.852607s, client: 6, do: put, key: k1, number: 469}
+  - {at: 59.866423s, client: 6, do: get, key: k1, number: 470}
