@@ -210,7 +210,7 @@ func kvMetrics(h *Host) []*polledMetric {
 		polledGauge("kv_leases_limit",
 			"Limit on lockstep_kv_leases, at which new ones are refused; 0 before the first lease.",
 			m.Limits().Leases),
-		polledGauge("kv_overlay_keys", "Old versions kept for the snapshot that is being taken.", stats.OverlayKeys),
+		polledGauge("kv_overlay_keys", "Old values kept for the snapshot that is being taken.", stats.OverlayKeys),
 		polledGauge("kv_frozen", "1 while a snapshot is taken.", boolToFloat(stats.Frozen)),
 		polledCounter("kv_sessions_evicted_total", "Sessions evicted to make room for new ones.",
 			stats.SessionsEvicted),
