@@ -54,6 +54,15 @@ func (n *Node) canSkipCommitNotice(m *raftpb.Message) (skip bool) {
 	return skip
 }
 
+// admitAppend reports whether an append may be passed to raft. A follower without memory drops
+// entries. It also drops an empty append beyond its log, with which the leader tests for lost
+// entries after each heartbeat. A rejection would make the leader resend all entries in flight,
+// only for them to be dropped again.
+func (n *Node) admitAppend(m *raftpb.Message) bool {
+	causesResend := m.GetIndex() > n.log.lastCached() && n.usesEtcdRaft()
+	return (len(m.GetEntries()) == 0 && !causesResend) || n.canAcceptEntries()
+}
+
 // isRejectionOfMatch reports whether a follower rejects the append that directly follows its
 // acknowledged index. Either it has lost entries, or the response is stale. Raft never probes below
 // an acknowledged index, so it would resend the same entries at once, in an endless loop. The

@@ -408,7 +408,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 			n.onCommitBeyondLog(m.GetCommit())
 		}
 	case raftpb.MsgApp:
-		take = len(m.GetEntries()) == 0 || n.canAcceptEntries()
+		take = n.admitAppend(m)
 	case raftpb.MsgAppResp:
 		take = n.checkAcknowledgement(m) && !n.isRejectionOfMatch(m) && n.admitRejection(m)
 		n.inheritLaggard(m)

@@ -135,3 +135,25 @@ func TestAFullFollowerThatNoQuorumNeedsFallsBehind(t *testing.T) {
 	}
 	require.Less(t, s.nodes[3].node.machine.Revision(), uint64(50))
 }
+
+func TestNoEntriesAreResentToAFullFollower(t *testing.T) {
+	s, do := newMemoryScenario(t, 3)
+	leader, full := s.nodes[1].node, s.nodes[3].node
+	leader.config.TailBytes = 10 << 20 // it could resend all entries at once
+	for range 60 {
+		require.Equal(t, Done, do(putOf20KB).Outcome)
+	}
+	require.False(t, full.canAcceptEntries())
+
+	for range 3 * leader.config.HeartbeatTicks {
+		for s.everyTick(); len(s.network) > 0; s.roundTrip(0) {
+			for _, m := range s.network {
+				require.Zero(t, len(m.GetEntries()), "entries for n%d", m.GetTo())
+			}
+		}
+	}
+
+	full.config.MemoryLimit = 0
+	s.advanceTicks(leader.config.HeartbeatTicks, 1, 2, 3)
+	require.Equal(t, leader.machine.Applied(), full.machine.Applied())
+}
