@@ -19,6 +19,8 @@ type availabilityChecker struct {
 	catchUp     catchUpTracker
 	applied     uint64 // the sum of the healthy members' applied indexes
 	lastCommit  uint64 // the commit index at the previous check
+	// waitedAt has, by the number of a process, the last time at which waitsForSmallChunks held.
+	waitedAt [plan.NodesMax + plan.SparesMax + 1]int64
 
 	campaignTerm uint64 // the highest term that has had a candidate
 	splitTerm    uint64 // the highest term that has had several
@@ -60,10 +62,13 @@ func onAvailabilityCheck(w *World, _ *event) {
 		// needs it, and so does one that its leader does not reach.
 		s.healthySet, s.stableSince, s.committed = set, w.now, w.checks.commitIndex()
 	}
-	if slices.ContainsFunc(healthy, s.waitsForSmallChunks) {
-		s.stableSince = w.now
+	for _, p := range healthy {
+		if p.waitsForSmallChunks() {
+			s.waitedAt[p.number] = w.now
+		}
 	}
-	if s.splitVotes > 0 && w.acceptsWrites() { // the election is over, and so is its allowance
+	if s.splitVotes > 0 && w.acceptsWrites() && l.role.Term >= s.splitTerm {
+		// The election is over, and so is its allowance.
 		s.splitVotes, s.stalledSince, s.stableSince = 0, w.now, w.now
 	}
 	candidates := healthy
@@ -90,9 +95,10 @@ func onAvailabilityCheck(w *World, _ *event) {
 		w.probe(probeHealthyQuorum)
 		n := &w.plan.Node
 		for _, p := range healthy {
-			// If the plan sets small limits on messages or on the bytes applied in a step, a member
-			// may need longer to catch up, so the check is skipped.
-			isSlowed := n.MessageBytes != 0 || n.ApplyBytes != 0
+			// If the plan sets small limits on messages, on the bytes applied in a step, or on the
+			// chunks of a snapshot, a member may need longer to catch up, so the check is skipped.
+			isSlowed := n.MessageBytes != 0 || n.ApplyBytes != 0 ||
+				(n.Knobs.SnapshotChunkBytes != 0 && s.waitedAt[p.number] > s.stableSince)
 			if applied := p.node.Marks().Applied; applied < s.committed && !isSlowed {
 				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it",
 					p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)
@@ -103,11 +109,15 @@ func onAvailabilityCheck(w *World, _ *event) {
 	w.after(int64(w.plan.Node.Tick), onAvailabilityCheck, 0, 0, nil)
 }
 
-// waitsForSmallChunks reports whether a member lags while a snapshot is saved for it or sent to it,
-// in a plan whose small chunks make that arbitrarily slow.
-func (s *availabilityChecker) waitsForSmallChunks(p *process) bool {
-	receives := p.w.plan.Node.Knobs.SnapshotChunkBytes != 0 && p.receiving != nil
-	return (receives || p.w.leaderSavesSmallChunks()) && p.node.Marks().Applied < s.committed
+// waitsForSmallChunks reports whether a snapshot is saved for the process or sent to it, in a plan
+// whose small chunks make that arbitrarily slow. A process needs the leader's save only if the
+// leader's log begins after the entries that the process knows to be committed.
+func (p *process) waitsForSmallChunks() bool {
+	w := p.w
+	if p.receiving != nil {
+		return w.plan.Node.Knobs.SnapshotChunkBytes != 0
+	}
+	return w.leaderSavesSmallChunks() && p.node.Marks().Commit+1 < w.leader().node.Status().FirstIndex
 }
 
 // leaderSavesSmallChunks reports whether the plan has small chunks, and the leader has saved one
