@@ -66,7 +66,8 @@ func (k *etcdCall) checkReturn(err error, check func(*etcdCall, error) string) (
 		k.client.w.probe(probeEtcdUnknown)
 	}
 	hasKey := k.isLockCall() && len(k.Wrote) > 0
-	if (hasKey || k.method == "Observe") && k.endsEarly(err) {
+	mustWait := (hasKey && !k.isRewriteRefused(err)) || k.method == "Observe"
+	if mustWait && k.endsEarly(err) {
 		return fmt.Sprintf("it ends with %q, and would wait on etcd", status.Convert(err).Message())
 	}
 	if k.denied && err == nil {

@@ -173,7 +173,7 @@ func (w *World) pendingWork() string {
 		}
 	}
 	if w.roleChangesInFlight > 0 {
-		return "a member change or leader transfer has not reached its node yet"
+		return "a member change or leader transfer is still on its way to the log"
 	}
 	if work := w.pendingNodeWork(); work != "" {
 		return work

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc/status"
 )
 
@@ -131,6 +132,22 @@ func (c *controller) checkKeyAfterWait(k *etcdCall, own *mvccpb.KeyValue, err er
 		return fmt.Sprintf("it fails with %q, and leaves %s in the queue", status.Convert(err).Message(), own.Key)
 	}
 	return ""
+}
+
+// isRewriteRefused reports whether a full store has failed a call of Lock or Campaign whose key was
+// written again while the call waited. Such a call must write the key once more; see package
+// cluster/etcd.
+func (k *etcdCall) isRewriteRefused(err error) bool {
+	own := k.QueueKey()
+	if own == nil || status.Convert(err).Message() != rpctypes.ErrNoSpace.Error() {
+		return false
+	}
+	for revision := own.ModRevision + 1; revision <= k.Revision(); revision++ {
+		if k.Get(string(own.Key), revision).GetVersion() > own.Version {
+			return true
+		}
+	}
+	return false
 }
 
 // checkWaiterWrite verifies that Lock and Campaign write no later than on etcd, since their client

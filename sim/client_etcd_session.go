@@ -8,7 +8,6 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/etcdrequest"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
@@ -131,11 +130,8 @@ func (c *etcdSession) keepAlive(lease *pb.LeaseGrantResponse) {
 }
 
 // endsEarly reports whether a call fails for a passing cause, while its client waits and its node
-// runs. A full store is no such cause: it lasts until an operator makes room.
+// runs.
 func (k *etcdCall) endsEarly(err error) bool {
-	if status.Convert(err).Message() == rpctypes.ErrNoSpace.Error() {
-		return false
-	}
 	code := status.Code(err)
 	isPassing := code == codes.Unavailable || code == codes.ResourceExhausted || etcdmodel.IsUnknown(err)
 	return isPassing && k.ctx.Err() == nil && k.server.p.shutdown == nil
