@@ -37,7 +37,7 @@ const (
 	// Replay [PPM] delivers a share of messages again, up to 10 s later.
 	Replay Kind = "replay"
 	// Garble [PPM] precedes a share of messages by a copy that no correct node would send: with an
-	// invalid field, of an unknown type or version, or cut off.
+	// invalid field, of an unknown type or format version, or cut off.
 	Garble Kind = "garble"
 	// Slow [Node, Latency] delays everything to and from Node.
 	Slow Kind = "slow"
