@@ -150,7 +150,7 @@ search: build gotestsum ## look for bugs with new seeds, fuzzing and the race de
 sim-bugs: ## plant known bugs, and verify that the simulator finds each one
 	@$(GO) run ./sim/bugs/kill $(ARGS)
 
-# ARGS="-sample 5". An interrupted run resumes.
+# ARGS="-sample 6". An interrupted run resumes.
 sim-mutants: ## measure how many of 200 random mutants the simulator and the tests find (30 min)
 	@$(GO) run ./internal/devtools/mutate $(ARGS)
 

@@ -68,7 +68,7 @@ func runExperiment() error {
 	defer stop()
 	e := &experiment{cpuMax: mutantCPUMax, line: progress.NewLine(os.Stderr)}
 	defer e.line.Clear()
-	flag.IntVar(&e.number, "sample", 4, "which sample to draw; each number gives other mutants and seeds")
+	flag.IntVar(&e.number, "sample", 5, "which sample to draw; each number gives other mutants and seeds")
 	flag.IntVar(&e.size, "size", 200, "how many mutants to draw")
 	flag.IntVar(&e.seeds, "seeds", 4000, "how many seeds to choose from")
 	flag.IntVar(&e.workers, "workers", runtime.NumCPU(), "how many CPUs to keep busy")

@@ -23,6 +23,12 @@ var productPackages = []string{"./kv/...", "./cluster/...", "./internal/peering"
 // testsPerWorker tests run at once for each worker, since most tests wait for timers.
 const testsPerWorker = 3
 
+// testMemoryKiBMax ends a test in which a mutant allocates endlessly, before it harms the machine.
+const testMemoryKiBMax = 3 << 20
+
+// scriptsPattern matches, after a package's directory, the subtests of its TestScripts.
+const scriptsPattern = "/testdata/script/*.txtar"
+
 // testName matches the lines of -test.list that -test.run can select.
 var testName = regexp.MustCompile(`(?m)^(Test|Fuzz|Example)\w*$`)
 
@@ -57,7 +63,8 @@ func listTestPackages(ctx context.Context, patterns []string) (packages []testPa
 func hashOfSources(packages []testPackage) (sum string) {
 	for _, p := range packages {
 		files, _ := filepath.Glob(p.dir + "/*.go")
-		for _, file := range files {
+		scripts, _ := filepath.Glob(p.dir + scriptsPattern)
+		for _, file := range append(files, scripts...) {
 			text, _ := os.ReadFile(file) // the build reports an unreadable file
 			sum = hash(sum, string(text))
 		}
@@ -142,7 +149,7 @@ func (e *experiment) runPackage(ctx context.Context, p testPackage, step, title 
 
 // splitScripts replaces TestScripts by its subtests, which together take too long to bisect.
 func splitScripts(dir string, tests []string) []string {
-	files, _ := filepath.Glob(dir + "/testdata/script/*.txtar")
+	files, _ := filepath.Glob(dir + scriptsPattern)
 	at := slices.Index(tests, "TestScripts")
 	if at < 0 || len(files) == 0 {
 		return tests
@@ -159,9 +166,10 @@ func (e *experiment) runTest(ctx context.Context, binary, dir, test string, acti
 	limit time.Duration) (bool, error) {
 	limited, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
+	script := fmt.Sprintf(`ulimit -d %d; exec "$0" "$@"`, testMemoryKiBMax)
 	// The test's own timeout ends a mutant's endless loop if this process is killed.
-	c := exec.CommandContext(limited, binary, "-test.short", "-test.failfast", "-test.parallel=8",
-		"-test.timeout=10m", "-test.run=^"+strings.ReplaceAll(test, "/", "$/^")+"$")
+	c := exec.CommandContext(limited, "sh", "-c", script, binary, "-test.short", "-test.failfast",
+		"-test.parallel=8", "-test.timeout=10m", "-test.run=^"+strings.ReplaceAll(test, "/", "$/^")+"$")
 	c.Dir = dir
 	// A failure that rapid saved would stay in the repository, and later runs would replay it.
 	c.Env = append(c.Environ(), "RAPID_NOFAILFILE=true", "RAPID_SHRINKTIME=0s", "TMPDIR="+e.temp,
