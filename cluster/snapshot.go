@@ -197,7 +197,7 @@ func (n *Node) onSnapshotWanted(index uint64, spaceFreed bool) {
 // onSnapshotUnreadable handles the report that the snapshot file at index cannot be read. If that
 // is the newest snapshot, it requests a new one. Otherwise an idle cluster, which takes no
 // snapshots by itself, would keep trying to send the unreadable file. If the disk cannot read any
-// file, this repeats once every Config.SnapshotRetryTicks.
+// file, this repeats as often as a failing save that a follower waits for.
 func (n *Node) onSnapshotUnreadable(index uint64) {
 	s := &n.snapshots
 	if index == 0 || index != n.log.snapshot.Index {
@@ -206,7 +206,8 @@ func (n *Node) onSnapshotUnreadable(index uint64) {
 	n.log.snapshot, n.log.snapshotWanted = SnapshotMark{}, true
 	s.retryAt = max(s.retryAt, s.replaceAt)
 	s.urgentRetryAt = max(s.urgentRetryAt, s.replaceAt)
-	s.replaceAt = max(s.urgentRetryAt, n.clock.ticks) + uint64(n.config.SnapshotRetryTicks)
+	pause := min(urgentRetryElections*n.config.ElectionTicks, n.config.SnapshotRetryTicks)
+	s.replaceAt = max(s.urgentRetryAt, n.clock.ticks) + uint64(pause)
 }
 
 // stageSnapshot checks that a received snapshot matches its MsgSnap, and holds it until raft has
