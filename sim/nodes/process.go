@@ -28,8 +28,8 @@ const (
 	runCPUMax = 40 * time.Second
 	// raceSlowdown multiplies that limit under the race detector.
 	raceSlowdown = 10
-	// stuckFactor times the limit on CPU time is the limit on real time, which only a process
-	// reaches that waits outside the simulation.
+	// stuckFactor times the limit on CPU time is how long a process may wait outside the
+	// simulation; see waitUntilStuck.
 	stuckFactor = 5
 )
 
@@ -55,7 +55,7 @@ type job struct {
 	without        []string
 	twice          bool
 	reportDir      string        // receives the run's files and report, unless it is empty
-	quitAfter      time.Duration // replaces the limit on real time, unless it is 0
+	quitAfter      time.Duration // a limit on real time, unless it is 0
 }
 
 // args returns the flags that select the run. runseed and this command differ only in the dashes.
@@ -161,10 +161,21 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	if err := cmd.Start(); err != nil {
 		return r, err
 	}
-	quit := time.AfterFunc(cmp.Or(j.quitAfter, stuckFactor*cpuMax), func() { cmd.Process.Signal(syscall.SIGQUIT) })
-	err = cmd.Wait()
-	stuck := !quit.Stop()
+	exited := make(chan struct{})
+	go func() {
+		err = cmd.Wait()
+		close(exited)
+	}()
+	if j.quitAfter != 0 {
+		defer time.AfterFunc(j.quitAfter, func() { cmd.Process.Signal(syscall.SIGQUIT) }).Stop()
+	}
+	stuck := waitUntilStuck(exited, stuckFactor*cpuMax, func() time.Duration { return cpuTimeOf(cmd.Process.Pid) })
+	if stuck {
+		cmd.Process.Signal(syscall.SIGQUIT)
+	}
+	<-exited
 	r.cpu, r.elapsed = cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime(), time.Since(began)
+	stuck = stuck || (j.quitAfter != 0 && r.elapsed >= j.quitAfter)
 
 	switch code := cmd.ProcessState.ExitCode(); {
 	case ctx.Err() != nil:
