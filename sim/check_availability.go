@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -77,8 +78,14 @@ func onAvailabilityCheck(w *World, _ *event) {
 		// until its successor has all entries.
 		candidates = append(slices.Clip(healthy), l)
 	}
-	if len(healthy) == 0 || w.hasServingLeader(candidates) || s.catchUp.isCatchingUp(w, nil) ||
-		s.isApplyingBacklog(w, healthy) {
+	isCandidate := func(p *process) bool { return slices.Contains(candidates, p) }
+	switch {
+	case len(healthy) == 0 || w.hasServingLeader(candidates):
+		s.stalledSince = w.now
+	case s.catchUp.isCatchingUp(w, isCandidate):
+		// Until a quorum has caught up, a new leader can't learn what its predecessor committed.
+		s.stalledSince, s.stableSince = w.now, w.now
+	case s.isApplyingBacklog(w, healthy):
 		s.stalledSince = w.now
 	}
 	s.lastCommit = w.checks.commitIndex()
@@ -110,14 +117,26 @@ func onAvailabilityCheck(w *World, _ *event) {
 }
 
 // waitsForSmallChunks reports whether a snapshot is saved for the process or sent to it, in a plan
-// whose small chunks make that arbitrarily slow. A process needs the leader's save only if the
-// leader's log begins after the entries that the process knows to be committed.
+// whose small chunks make that arbitrarily slow. The process also waits while the leader sends as
+// many snapshots to others as it may. It needs a snapshot only if the leader's log begins after the
+// entries that the process knows to be committed.
 func (p *process) waitsForSmallChunks() bool {
 	w := p.w
-	if p.receiving != nil {
-		return w.plan.Node.Knobs.SnapshotChunkBytes != 0
+	if w.plan.Node.Knobs.SnapshotChunkBytes == 0 {
+		return false
 	}
-	return w.leaderSavesSmallChunks() && p.node.Marks().Commit+1 < w.leader().node.Status().FirstIndex
+	if p.receiving != nil {
+		return true
+	}
+	transfers := 0
+	for _, q := range w.processes {
+		if q.receiving != nil {
+			transfers++
+		}
+	}
+	l := w.leader()
+	isLeaderBusy := l != nil && (transfers >= replica.SendsMax || w.leaderSavesSmallChunks())
+	return isLeaderBusy && p.node.Marks().Commit+1 < l.node.Status().FirstIndex
 }
 
 // leaderSavesSmallChunks reports whether the plan has small chunks, and the leader has saved one
@@ -212,7 +231,7 @@ func onStallCheck(w *World, ev *event) {
 	if d.hangs == 0 || d.hangCount != ev.b {
 		return
 	}
-	catchesUp := d.catchUp.isCatchingUp(w, p)
+	catchesUp := d.catchUp.isCatchingUp(w, func(q *process) bool { return q != p })
 	// A leader that has not tried to write cannot know yet that its disk hangs, so that time does
 	// not count as a stall.
 	if w.acceptsWrites() || !w.isHealthyExcept(p) || catchesUp || w.leader() == p && !p.isWriting() {
@@ -273,9 +292,9 @@ func (w *World) isHealthyExcept(p *process) bool {
 type catchUpTracker struct{ lastIndexSum uint64 }
 
 // isCatchingUp reports whether a quorum needs voters whose logs are behind, and the voters have
-// made progress since the last call. The parameter except is a process to ignore, or nil.
-func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
-	voters, current, reached, goal := 0, 0, uint64(0), w.catchUpTarget(except)
+// made progress since the last call. Only voters that are available can be part of the quorum.
+func (l *catchUpTracker) isCatchingUp(w *World, isAvailable func(*process) bool) bool {
+	voters, current, reached, goal := 0, 0, uint64(0), w.catchUpTarget(isAvailable)
 	for i := range w.budget.latest.Members {
 		m := &w.budget.latest.Members[i]
 		if m.Learner {
@@ -283,14 +302,15 @@ func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
 		}
 		voters++
 		q := w.process(m.ID)
-		if q == except || !q.up || q.id != m.ID {
+		if !isAvailable(q) || !q.up || q.id != m.ID {
 			continue
 		}
 		last := q.node.Marks().Last
 		if reached += last; q.receiving != nil {
 			reached += q.receiving.chunks
 		}
-		if last >= goal {
+		// A log that a snapshot will replace may be long, because of entries of an old leader.
+		if last >= goal && !q.waitsForSmallChunks() {
 			current++
 		}
 	}
@@ -301,11 +321,11 @@ func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
 
 // catchUpTarget returns the log index that a quorum must reach before a new write can commit: that
 // of the first entry of the leader's term if it is uncommitted, and otherwise, or without a leader,
-// the commit index. The parameter except is a process that does not count as leader, or nil.
-func (w *World) catchUpTarget(except *process) uint64 {
+// the commit index. A leader counts only if it is available.
+func (w *World) catchUpTarget(isAvailable func(*process) bool) uint64 {
 	index := w.checks.model.Applied()
 	l := w.leader()
-	if l == nil || l == except {
+	if l == nil || !isAvailable(l) {
 		return index
 	}
 	v := w.checks.view(l)
@@ -313,6 +333,9 @@ func (w *World) catchUpTarget(except *process) uint64 {
 		if e := v.at(i); e == nil || e.id.term < l.role.Term {
 			return i + 1
 		}
+	}
+	if w.checks.committed[index].id.term < l.role.Term {
+		return index + 1
 	}
 	return index
 }

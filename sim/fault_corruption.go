@@ -125,7 +125,6 @@ func (f *faultInjector) corruptLiveSnapshot(p *process) bool {
 	r.flipBits(p.disk.mem, 1+f.random().Below(255))
 	r.content, _ = p.disk.mem.ReadFile(r.name) // pickFileByte has found the file
 	p.corruption = r
-	p.snapshotCorruptions++
 	p.w.probe(probeCorruptSnapshot)
 	return true
 }

@@ -108,12 +108,7 @@ func (w *World) noteFault(f *plan.Fault, change int) {
 // false if no progress is demanded at all. The parameter ignore selects faults that the caller
 // judges itself, by their index in the plan; it may be nil.
 func (w *World) excusedVictims(ignore func(fault int) bool) (victims uint64, ok bool) {
-	// A leader waits before it replaces a second corrupted snapshot, and followers that need the
-	// snapshot cannot catch up meanwhile.
-	l := w.leader()
-	lacksSnapshot := l != nil && l.snapshotCorruptions > 1 && l.corruption != nil &&
-		l.corruption.part == plan.PartSnapshot
-	ok = w.now >= w.disturbed.progressUntil && !lacksSnapshot
+	ok = w.now >= w.disturbed.progressUntil
 	for i := range w.faults.undo {
 		switch reach, victim := effectOf(w.plan.Faults[i].Do).reach, w.faults.victims[i]; {
 		case reach <= timers || ignore != nil && ignore(i):

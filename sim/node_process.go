@@ -54,8 +54,7 @@ type process struct {
 	noDescriptors int
 	repeatsID     int // counts the SameID faults
 	directoryState
-	swapped             bool // the directory is another node's
-	snapshotCorruptions int  // how often a snapshot was corrupted while the process ran
+	swapped bool // the directory is another node's
 	// sealAt is when the idle log gets a seal; 0 if none is scheduled.
 	sealAt         int64
 	earlier        []earlierDirectory
