@@ -11,8 +11,9 @@
 // costs one seed, which is reported as a failure, and a new worker replaces it. Workers exit when
 // their parent does, for whatever reason.
 //
-// Real time only decides when Run stops and which seed is reported as the slowest. With a limit on
-// seeds instead of time, the same seeds give the same summary for any number of workers.
+// Real time only decides when Run stops, which seed is reported as the slowest, and when a run
+// counts as hung. With a limit on seeds instead of time, the same seeds give the same summary for
+// any number of workers.
 package fleet
 
 import (
@@ -67,7 +68,8 @@ type Job struct {
 	Version string
 	// Worker returns an unstarted command whose process calls Serve; see Self.
 	Worker func() *exec.Cmd
-	// LifeTimeMax is the real time after which a run counts as hung; 0 means ten minutes.
+	// LifeTimeMax is the real time after which a run counts as hung; 0 means ten minutes. The
+	// time in which this process is stopped does not count.
 	LifeTimeMax time.Duration
 	// Progress is called periodically, and Failed for each failure after it is saved. Both are
 	// called on Run's goroutine and may be nil.

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -103,6 +104,31 @@ var runners = map[string]Runner{
 		if l.Seed == 2 {
 			select {}
 		}
+		return passingRunner(l)
+	},
+	// Stops its parent for longer than patientLimit, as Ctrl-Z does.
+	"stops": func(l Task) (Report, error) {
+		stopErr := syscall.Kill(os.Getppid(), syscall.SIGSTOP)
+		time.Sleep(patientLimit)
+		continueErr := syscall.Kill(os.Getppid(), syscall.SIGCONT)
+		time.Sleep(patientLimit / 10)
+		return Report{Seed: l.Seed}, errors.Join(stopErr, continueErr)
+	},
+	// Is that parent, so that the test's own process is not stopped.
+	"stopped": func(l Task) (Report, error) {
+		p := NewPool(1, jobOf("stops", 0, 1).Worker, patientLimit)
+		defer p.Close()
+		return p.RunSeed(context.Background(), l)
+	},
+	// Needs a quarter of the allowed memory, and produces garbage.
+	"large": func(l Task) (Report, error) {
+		live := make([]byte, heapBytesMax/4)
+		runtime.GC()
+		for range 13 {
+			runtime.KeepAlive(make([]byte, heapBytesMax/16))
+		}
+		time.Sleep(3 * heapCheckEvery)
+		runtime.KeepAlive(live)
 		return passingRunner(l)
 	},
 	// Depends on whether the run is saved.
@@ -348,10 +374,24 @@ func TestWhereTracesPart(t *testing.T) {
 	}
 }
 
+// patientLimit is a limit on real time that a trivial run meets even on a busy machine.
+const patientLimit = 3 * time.Second
+
+func TestTheTimeInWhichAJobIsStoppedDoesNotCount(t *testing.T) {
+	t.Parallel()
+	require.Empty(t, run(t, jobOf("stopped", 1, 1)).Failures)
+}
+
+func TestGarbageDoesNotEndARun(t *testing.T) {
+	t.Parallel()
+	require.Empty(t, run(t, jobOf("large", 1, 1)).Failures)
+}
+
 // A run's real time only decides whether it counts as hung.
 func TestARunThatHangs(t *testing.T) {
+	t.Parallel()
 	j := jobOf("hang", 4, 1)
-	j.LifeTimeMax = 3 * time.Second // which the others have as well, on a busy machine
+	j.LifeTimeMax = patientLimit
 	s := run(t, j)
 	require.EqualValues(t, 4, s.Seeds)
 	require.Len(t, s.Failures, 1)

@@ -47,6 +47,7 @@ func Serve(in io.Reader, out io.Writer, runner Runner) error {
 	// Signals to the process group are meant for the parent, which stops its workers.
 	signal.Ignore(os.Interrupt, syscall.SIGTERM)
 	debug.SetGCPercent(gcPercent)
+	debug.SetMemoryLimit(heapBytesMax / 2) // so that garbage does not reach heapBytesMax
 	runtime.MemProfileRate = 0 // the allocation profile is never read
 	debug.SetMaxStack(stackBytesMax)
 	go watchHeap(heapBytesMax, func(bytes uint64) {

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/lockstepdb/lockstep/sim/internal/timeout"
 )
 
 // WorkerVariable is set in the environment of workers.
@@ -107,11 +109,13 @@ func (p *workerSlot) start() (*workerProcess, error) {
 	}
 	w.in, w.encoder = in, json.NewEncoder(in)
 	go w.readAnswers(out)
+	limit, cancel := timeout.AfterRunning(startTimeMax)
+	defer cancel()
 	select {
 	case <-w.ready:
 		return w, nil
 	case <-w.answers:
-	case <-time.After(startTimeMax):
+	case <-limit:
 	}
 	w.kill()
 	return nil, fmt.Errorf("a worker can't start: %s", w.exitReason())
@@ -142,8 +146,8 @@ func (p *workerSlot) wait(ctx context.Context, task Task) (answer, *Failure, err
 	// The error is ignored: if the worker died between two tasks, the wait for its answer notices
 	// that.
 	_ = w.encoder.Encode(task)
-	limit := time.NewTimer(p.runTimeMax)
-	defer limit.Stop()
+	limit, cancel := timeout.AfterRunning(p.runTimeMax)
+	defer cancel()
 	cancelled := ctx.Done()
 	var grace <-chan time.Time
 	for {
@@ -159,7 +163,7 @@ func (p *workerSlot) wait(ctx context.Context, task Task) (answer, *Failure, err
 			return answer{}, &Failure{
 				Kind: Crash, Message: "the process exited during the run: " + w.exitReason(), Detail: w.stderr.String(),
 			}, nil
-		case <-limit.C:
+		case <-limit:
 			return answer{}, &Failure{
 				Kind: Hang, Message: fmt.Sprintf("the run did not end within %v of real time", p.runTimeMax),
 				Detail: w.dumpStacks(),

@@ -3,6 +3,7 @@ package main
 import (
 	"time"
 
+	"github.com/lockstepdb/lockstep/sim/internal/timeout"
 	"github.com/prometheus/procfs"
 )
 
@@ -14,10 +15,12 @@ const progressCPUMin = time.Second
 // exited is closed. A fixed limit on real time would also end a healthy run on a busy machine.
 func waitUntilStuck(exited <-chan struct{}, period time.Duration, cpuTime func() time.Duration) bool {
 	for before := time.Duration(0); ; {
+		limit, cancel := timeout.AfterRunning(period)
 		select {
 		case <-exited:
+			cancel()
 			return false
-		case <-time.After(period):
+		case <-limit:
 		}
 		used := cpuTime()
 		if used-before < progressCPUMin {
