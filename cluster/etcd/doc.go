@@ -85,8 +85,9 @@
 //   - A second call with the same lease writes the key again, and only the latest call deletes the
 //     key when it is cancelled. If that is a delayed first call, the second fails with "session is
 //     expired". Campaign fails if its key was deleted while it waited.
-//   - If two calls with the same lease wait, the earlier one writes the key again when it gets the
-//     lock. A full store refuses that write, and the call then fails.
+//   - If a put or another call with the same lease has changed a waiting call's key, that call
+//     writes the key again when it gets the lock. A full store refuses that write, and the call
+//     then fails.
 //   - Errors that call for a retry or a login keep their gRPC codes. etcd reports UNKNOWN.
 //
 // If a response's keys are read again for each part, a compaction meanwhile closes the connection
