@@ -90,6 +90,10 @@
 //     then fails.
 //   - Errors that call for a retry or a login keep their gRPC codes. etcd reports UNKNOWN.
 //
+// If the reads and previous values of a write exceed kv.TxnReadBytesMax, the node reads them from
+// the history afterwards. If they have been compacted by then, which with a short history the write
+// itself can cause, the call ends with an unknown outcome although the write has taken effect.
+//
 // If a response's keys are read again for each part, a compaction meanwhile closes the connection
 // unless the remaining keys are unchanged, since gRPC can't fail a message that has begun. The
 // previous values of a delete and the events of a large revision always need the history. The

@@ -12,6 +12,9 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
+// The limits on the history that the operator sets, in bytes.
+const shortHistory, longHistory = 64 << 10, 8 << 20
+
 // runOperator moves the leadership, compacts the history and changes limits, through both gRPC
 // APIs. It has no check of its own: it makes the other clients meet these events.
 func (c *Clients) runOperator(ctx context.Context) {
@@ -35,10 +38,15 @@ func (c *Clients) runOperator(ctx context.Context) {
 		case 4:
 			_, err = e.client(0).Compact(call, toEtcd(int64(recent)), clientv3.WithCompactPhysical())
 		case 5:
-			limits := &kvpb.Limits{HistoryBytes: proto.Uint64(pick[uint64](64<<10, 8<<20))}
+			limits := &kvpb.Limits{HistoryBytes: proto.Uint64(pick[uint64](shortHistory, longHistory))}
 			err = errors.Join(errorOf(g.SetLimits(call, limits)), errorOf(g.Members(call, g.at(node))))
 		}
 		c.checkError("the operator", err)
 		cancel()
 	}
+	// With a short history, one write can compact the previous values that its own response needs.
+	// etcd's API then reports an unknown outcome, which would fail the strict phase.
+	c.eventually("liveness", "the history's limit can't be raised", func(call context.Context) error {
+		return errorOf(g.SetLimits(call, &kvpb.Limits{HistoryBytes: proto.Uint64(longHistory)}))
+	})
 }
