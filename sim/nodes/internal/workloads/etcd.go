@@ -37,11 +37,14 @@ func newEtcdClient(all []driver.Addresses, viaGateway bool) *etcdClient {
 	return e
 }
 
+// smallWindow makes what a client has not read wait at the node.
+var smallWindow = []grpc.DialOption{grpc.WithStaticStreamWindowSize(64 << 10)}
+
 // etcdConfig returns the configuration of a clientv3 for the given nodes.
 func etcdConfig(all []driver.Addresses) clientv3.Config {
 	c := clientv3.Config{TLS: all[0].TLS, Token: all[0].Token, Logger: zap.NewNop()}
-	if rand.N(2) == 0 { // what the client does not read then waits at the node
-		c.DialOptions = []grpc.DialOption{grpc.WithStaticStreamWindowSize(64 << 10)}
+	if rand.N(2) == 0 {
+		c.DialOptions = smallWindow
 	}
 	for _, a := range all {
 		c.Endpoints = append(c.Endpoints, a.Etcd)
