@@ -90,14 +90,16 @@ func (c *etcdSession) useLease(lease *pb.LeaseGrantResponse) {
 func (c *etcdSession) keepAlive(lease *pb.LeaseGrantResponse) {
 	q, number := &pb.LeaseKeepAliveRequest{ID: lease.ID}, c.number
 	k := &etcdCall{method: "LeaseKeepAlive", sendsMore: true}
-	var unanswered []int64 // when each was sent, on the node's clock
+	// unanswered has the time at which each was sent. That is a reading of the node's wall clock,
+	// since a reading of its monotonic clock during a freeze is taken back when the freeze ends.
+	var unanswered []int64
 	var renew func()
 	renew = func() {
 		if c.number != number || c.w.healed {
 			c.end(number)
 			return
 		}
-		k.requests, unanswered = append(k.requests, q), append(unanswered, c.node.clock.now(c.w.now))
+		k.requests, unanswered = append(k.requests, q), append(unanswered, c.node.clock.wall(c.w.now))
 		if k.server != nil {
 			k.wake(0)
 		}
@@ -120,7 +122,7 @@ func (c *etcdSession) keepAlive(lease *pb.LeaseGrantResponse) {
 		unanswered = unanswered[1:]
 	}, func(k *etcdCall, err error) string {
 		if k.endsEarly(err) {
-			if waited := c.node.clock.now(c.w.now) - unanswered[0]; waited < etcdRequestNanos {
+			if waited := c.node.clock.wall(c.w.now) - unanswered[0]; waited < etcdRequestNanos {
 				return fmt.Sprintf("the stream ends with %q after a keep-alive has waited %v, and on etcd after %v",
 					status.Convert(err).Message(), time.Duration(waited), time.Duration(etcdRequestNanos))
 			}
