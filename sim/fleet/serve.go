@@ -48,7 +48,7 @@ func Serve(in io.Reader, out io.Writer, runner Runner) error {
 	signal.Ignore(os.Interrupt, syscall.SIGTERM)
 	debug.SetGCPercent(gcPercent)
 	debug.SetMemoryLimit(heapBytesMax / 2) // so that garbage does not reach heapBytesMax
-	runtime.MemProfileRate = 0 // the allocation profile is never read
+	runtime.MemProfileRate = 0             // the allocation profile is never read
 	debug.SetMaxStack(stackBytesMax)
 	go watchHeap(heapBytesMax, func(bytes uint64) {
 		fmt.Fprintf(os.Stderr, "fatal error: the run needs %d MiB of memory; %d are allowed\n",
