@@ -111,6 +111,7 @@ var runners = map[string]Runner{
 		stopErr := syscall.Kill(os.Getppid(), syscall.SIGSTOP)
 		time.Sleep(patientLimit)
 		continueErr := syscall.Kill(os.Getppid(), syscall.SIGCONT)
+		// An immediate answer could arrive before the parent notices a timer that has expired.
 		time.Sleep(patientLimit / 10)
 		return Report{Seed: l.Seed}, errors.Join(stopErr, continueErr)
 	},
@@ -127,7 +128,7 @@ var runners = map[string]Runner{
 		for range 13 {
 			runtime.KeepAlive(make([]byte, heapBytesMax/16))
 		}
-		time.Sleep(3 * heapCheckEvery)
+		time.Sleep(3 * heapCheckEvery) // so that watchHeap sees the full heap
 		runtime.KeepAlive(live)
 		return passingRunner(l)
 	},

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// slices is the number of waits into which AfterRunning divides its duration.
-const slices = 100
+// steps is the number of waits into which AfterRunning divides its duration.
+const steps = 100
 
 // AfterRunning returns a channel that is closed when this process has run for d, or after a call of
 // cancel. A stop of the process, as by Ctrl-Z or in a paused container, counts for at most a
@@ -16,11 +16,11 @@ func AfterRunning(d time.Duration) (expired <-chan struct{}, cancel func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
 		defer cancel()
-		for range slices {
+		for range steps {
 			select {
 			case <-ctx.Done():
 				return
-			case <-time.After(d / slices):
+			case <-time.After(d / steps):
 			}
 		}
 	}()
