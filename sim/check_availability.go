@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -117,9 +116,8 @@ func onAvailabilityCheck(w *World, _ *event) {
 }
 
 // waitsForSmallChunks reports whether a snapshot is saved for the process or sent to it, in a plan
-// whose small chunks make that arbitrarily slow. The process also waits while the leader sends as
-// many snapshots to others as it may. It needs a snapshot only if the leader's log begins after the
-// entries that the process knows to be committed.
+// whose small chunks make that arbitrarily slow. It needs a snapshot only if the leader's log
+// begins after the entries that the process knows to be committed.
 func (p *process) waitsForSmallChunks() bool {
 	w := p.w
 	if w.plan.Node.Knobs.SnapshotChunkBytes == 0 {
@@ -128,15 +126,7 @@ func (p *process) waitsForSmallChunks() bool {
 	if p.receiving != nil {
 		return true
 	}
-	transfers := 0
-	for _, q := range w.processes {
-		if q.receiving != nil {
-			transfers++
-		}
-	}
-	l := w.leader()
-	isLeaderBusy := l != nil && (transfers >= replica.SendsMax || w.leaderSavesSmallChunks())
-	return isLeaderBusy && p.node.Marks().Commit+1 < l.node.Status().FirstIndex
+	return w.leaderSavesSmallChunks() && p.node.Marks().Commit+1 < w.leader().node.Status().FirstIndex
 }
 
 // leaderSavesSmallChunks reports whether the plan has small chunks, and the leader has saved one
@@ -335,7 +325,7 @@ func (w *World) catchUpTarget(isAvailable func(*process) bool) uint64 {
 		}
 	}
 	if w.checks.committed[index].id.term < l.role.Term {
-		return index + 1
+		return index + 1 // the leader's first entry is not in its log yet
 	}
 	return index
 }

@@ -210,8 +210,8 @@ func (j *snapshotTransfer) duplicate(w *World) {
 }
 
 // waitForDisks reports whether either side's disk hangs or the receiver is paused, and postpones
-// the transfer if so. After a timeout both sides abort the transfer, because other transfers may be
-// waiting. The side whose disk hangs aborts only when the hang ends.
+// the transfer if so. After a timeout both sides abort the transfer, as real nodes do. The side
+// whose disk hangs aborts only when the hang ends.
 func (j *snapshotTransfer) waitForDisks(w *World) bool {
 	from, to := w.process(j.from), w.process(j.to)
 	switch {

@@ -9,7 +9,10 @@ const recountRequestsMax, recountAtTickMax = 64, 4096
 // assertInvariants checks the replica after a Step.
 func (r *Replica) assertInvariants() {
 	invariant.Assert(r.role.Leader == 0 || r.leaderlessSince == 0, "leader %d ends the time without one", r.role.Leader)
-	invariant.Assert(len(r.snapshots.active) <= SendsMax, "%d transfers are within the limit", len(r.snapshots.active))
+	for _, t := range r.snapshots.active {
+		count := r.snapshots.activeTo(t.peer)
+		invariant.Assert(count <= SendsMax, "%d transfers to %d are within the limit", count, t.peer)
+	}
 	for _, f := range r.snapshots.failed {
 		invariant.Assert(f.due >= r.now, "a failed transfer is reported at %d, not after %d", f.due, r.now)
 	}

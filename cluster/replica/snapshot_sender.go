@@ -8,12 +8,12 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// SendsMax is the most snapshots that are sent at a time. Further ones are reported as failed, and
-// raft retries them.
+// SendsMax is the most snapshots that are sent to one peer at a time. Further ones are reported as
+// failed, and raft retries them. Peers share no limit, so that a slow one keeps no other waiting.
 const SendsMax = 2
 
-// snapshotSender limits how many snapshots a leader sends at once. It also delays the report of a
-// failed transfer, because raft would retry immediately.
+// snapshotSender limits how many snapshots a leader sends to a peer at once. It also delays the
+// report of a failed transfer, because raft would retry immediately.
 type snapshotSender struct {
 	active []transfer
 	failed []failedTransfer
@@ -60,15 +60,26 @@ func (s *snapshotSender) finish(now int64, e *cluster.Event) bool {
 	return !e.Failed
 }
 
-// begin registers the transfer for a MsgSnap. If SendsMax transfers are active, it returns false
-// and queues a failure for dueFailures instead.
+// begin registers the transfer for a MsgSnap. If its peer has SendsMax active transfers, it returns
+// false and queues a failure for dueFailures instead.
 func (s *snapshotSender) begin(now int64, m *raftpb.Message) bool {
-	if len(s.active) == SendsMax {
+	if s.activeTo(m.GetTo()) == SendsMax {
 		s.failed = append(s.failed, failedTransfer{m.GetTo(), now})
 		return false
 	}
 	s.active = append(s.active, transfer{peer: m.GetTo(), index: m.GetSnapshot().GetMetadata().GetIndex()})
 	return true
+}
+
+// activeTo returns the number of active transfers to a peer.
+func (s *snapshotSender) activeTo(peer uint64) int {
+	count := 0
+	for _, t := range s.active {
+		if t.peer == peer {
+			count++
+		}
+	}
+	return count
 }
 
 // dueFailures returns the delayed failure events that are due.

@@ -9,8 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// So many snapshots are sent at a time. The node hears at once that there is no room for another
-// one, and a while later that one has failed.
+// Each peer has its own limit on transfers. The node hears at once that there is no room for
+// another one, and a while later that one has failed.
 func TestSends(t *testing.T) {
 	var s snapshotSender
 	to := func(peer uint64) *raftpb.Message { return &raftpb.Message{To: &peer} }
@@ -19,11 +19,13 @@ func TestSends(t *testing.T) {
 	}
 	require.True(t, s.begin(0, to(1)))
 	require.True(t, s.begin(0, to(2)))
-	require.False(t, s.begin(0, to(3)))
-	require.Equal(t, []cluster.Event{*sent(3, true)}, s.dueFailures(0))
+	require.True(t, s.begin(0, to(3)), "transfers to other peers don't count")
+	require.True(t, s.begin(0, to(1)))
+	require.False(t, s.begin(0, to(1)))
+	require.Equal(t, []cluster.Event{*sent(1, true)}, s.dueFailures(0))
 	require.Empty(t, s.dueFailures(0))
 	require.False(t, s.finish(10, sent(1, true)))
-	require.True(t, s.begin(10, to(3)))
+	require.True(t, s.begin(10, to(1)))
 	require.True(t, s.finish(11, sent(2, false)))
 	require.Empty(t, s.dueFailures(10+ResendNanos-1))
 	require.Equal(t, []cluster.Event{*sent(1, true)}, s.dueFailures(10+ResendNanos))

@@ -66,8 +66,7 @@ func (t *Transport) SendSnapshot(ctx context.Context, h SnapshotHeader, next fun
 }
 
 // errSnapshotUnfinished ends a transfer whose receiver has all chunks but does not confirm that
-// they are durable. The receiver's disk may hang, and other followers may be waiting for their
-// transfers.
+// they are durable. The receiver's disk may hang, and the transfer keeps the sender's file open.
 var errSnapshotUnfinished = errors.New(
 	"transport: the receiver has the whole snapshot and does not finish: its disk may hang")
 

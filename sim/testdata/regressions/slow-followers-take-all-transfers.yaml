@@ -1,18 +1,21 @@
-# A false alarm: a leader sends two snapshots at a time, and small chunks made a third follower wait
-# for seconds.
+# A leader sent only two snapshots at a time. Two followers on narrow links got them, and writes
+# stopped because the quorum needed a third follower.
 version: 1
 seed: 2
 nodes: 7
 safety: 30s
 liveness: 300s
-node: {tick: 100ms, election_ticks: 3, heartbeat_ticks: 1, request_ticks: 50, snapshot_entries: 5, tail_entries: 1, segment_bytes: 65536, knobs: {snapshot_chunk_bytes: 264}}
+node: {tick: 100ms, election_ticks: 3, heartbeat_ticks: 1, request_ticks: 50, snapshot_entries: 5, tail_entries: 1, segment_bytes: 65536}
 network: {latency_min: 10ms, latency_max: 20ms, ordered: true}
 disk: {sync_min: 1ms, sync_max: 1ms}
 clients: {count: 1, pipeline: 8, sessions: true, attempt: 2s, deadline: 6s, padding: 49152}
 faults:
   - {at: 50ms, for: 5s, do: crash, node: "5"}
   - {at: 50ms, for: 5s, do: crash, node: "6"}
-  - {at: 50ms, for: 5s, do: crash, node: "7"}
+  - {at: 50ms, for: 6s, do: crash, node: "7"}
+  - {at: 5s, for: 20s, do: narrow, node: "5", rate: 10000}
+  - {at: 5s, for: 20s, do: narrow, node: "6", rate: 10000}
+  - {at: 7s, for: 20s, do: crash, node: "1"}
 operations:
   - {at: 1500ms, client: 1, do: put, key: k0, number: 1}
   - {at: 1700ms, client: 1, do: put, key: k1, number: 2}
@@ -26,3 +29,4 @@ operations:
   - {at: 3300ms, client: 1, do: put, key: k1, number: 10}
   - {at: 3500ms, client: 1, do: put, key: k2, number: 11}
   - {at: 3700ms, client: 1, do: put, key: k3, number: 12}
+  - {at: 8s, client: 1, do: put, key: k3, number: 13}
