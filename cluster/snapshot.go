@@ -197,7 +197,7 @@ func (n *Node) onSnapshotWanted(index uint64, spaceFreed bool) {
 // onSnapshotUnreadable handles the report that the snapshot file at index cannot be read. If that
 // is the newest snapshot, it requests a new one. Otherwise an idle cluster, which takes no
 // snapshots by itself, would keep trying to send the unreadable file. If the disk cannot read any
-// file, this repeats, but replacements begin at least urgentRetryElections election timeouts apart.
+// file, this repeats, but with a pause between the starts of two replacements.
 func (n *Node) onSnapshotUnreadable(index uint64) {
 	s := &n.snapshots
 	if index == 0 || index != n.log.snapshot.Index {

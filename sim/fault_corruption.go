@@ -125,6 +125,11 @@ func (f *faultInjector) corruptLiveSnapshot(p *process) bool {
 	r.flipBits(p.disk.mem, 1+f.random().Below(255))
 	r.content, _ = p.disk.mem.ReadFile(r.name) // pickFileByte has found the file
 	p.corruption = r
+	if w := p.w; p.role.State == cluster.Leader {
+		// A leader pauses between replacements, so each corruption restarts the time in which
+		// followers must catch up. The fault has no duration that would do so.
+		w.disturbed.progressUntil = max(w.disturbed.progressUntil, w.now+w.electionTimeout())
+	}
 	p.w.probe(probeCorruptSnapshot)
 	return true
 }

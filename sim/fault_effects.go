@@ -92,7 +92,8 @@ type disturbances struct {
 	latencyUntil int64
 	// progressUntil is when the last message arrives that is replayed, that a Slow fault has
 	// delayed, or that a leader sent over a narrow link. Until then no progress is demanded: such
-	// messages hold up later ones, and a former leader's keep its followers from campaigning.
+	// messages hold up later ones, and a former leader's keep its followers from campaigning. The
+	// corruption of a leader's snapshot also sets it.
 	progressUntil int64
 }
 
