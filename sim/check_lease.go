@@ -134,8 +134,12 @@ type leaseLateness struct {
 func (c *protocolChecker) checkLeaseLateness(p *process, e *replica.Effects) {
 	b, m := &c.nodes[p.number-1], p.node.Machine()
 	l := &b.lateness
-	serves := p.role.State == cluster.Leader && e.Node.Role == nil &&
-		c.w.checks.committed[m.Applied()].id.term == p.role.Term
+	// A leader that has a successor may not know it yet, and still apply its last entries. If the
+	// successor has committed them first, checkLogTime has not counted their time.
+	committed := c.w.checks.committed
+	isDeposed := committed[len(committed)-1].id.term > p.role.Term
+	serves := p.role.State == cluster.Leader && e.Node.Role == nil && !isDeposed &&
+		committed[m.Applied()].id.term == p.role.Term
 	if !serves {
 		l.since = b.now
 	}
