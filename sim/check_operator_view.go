@@ -18,6 +18,7 @@ type peerTruth struct {
 	until               int    // the last round in which the applicant remembers it
 	state               string // "older", "lost", "member", or "spare" for one without a membership
 	requested, switched bool
+	denies              bool // it has a member with the applicant's number, and knows of no request
 }
 
 // notePeerTruth records a peer's state. Only a running node can be asked, as others' Hellos travel.
@@ -28,8 +29,9 @@ func (p *process) notePeerTruth(h *peering.Hello) {
 		t.state = "older"
 	} else if h.Founding != 0 && !h.Formed { // a founding node, which may have formed since
 	} else if at >= 0 && len(p.w.processes[at].members.Members) > 0 {
-		m, _ := p.w.processes[at].members.FindNode(p.configured)
+		m, found := p.w.processes[at].members.FindNode(p.configured)
 		t.state, t.requested = "member", m.IsBeingReplaced()
+		t.denies = found && !t.requested
 		t.switched = h.Commands.Oldest >= cluster.ReplacementVersion || h.Report == nil
 	} else if int(number) > p.w.plan.Nodes {
 		t.state = "spare"
@@ -44,18 +46,25 @@ var namedNodes = regexp.MustCompile(`(release of |state of |complete on |left on
 // true reason, that it names the right nodes, and that the remedy fits their state.
 func (p *process) checkAdvice(err error) {
 	a, automatic := p.applicant, p.w.plan.Replacement == plan.AutomaticReplacement
-	nodes, requested, switched, advice := map[string][]string{}, false, false, a.Waiting()
+	nodes, switched, advice := map[string][]string{}, false, a.Waiting()
+	requests, denials := 0, 0
 	for number, t := range a.peers {
 		if t.until > a.rounds {
 			nodes[t.state] = append(nodes[t.state], fmt.Sprint(number))
-			requested, switched = requested || t.requested, switched || t.switched
+			switched = switched || t.switched
+			if t.requested {
+				requests++
+			} else if t.denies {
+				denials++
+			}
 		}
 	}
 	a.rounds++
-	if waits := automatic || requested || a.IsAgreed(); errors.Is(err, peering.ErrTryAgain) ||
+	if waits := automatic || requests > 0 || a.IsAgreed(); errors.Is(err, peering.ErrTryAgain) ||
 		errors.Is(err, peering.ErrNotRequested) && waits || err == nil && !waits && a.rounds > 4 {
 		p.w.fail("replacement", "n%d has a reason to wait: %v; its round ends with: %v", p.number, waits, err)
 	}
+	requested := requests > denials
 	says := func(words string) bool { return strings.Contains(advice, words) }
 	if err != nil || a.IsAgreed() || says("can't be replaced yet") || !requested && a.old.Keep && says("#a-contradiction") {
 		return

@@ -246,6 +246,22 @@ func (a *Applicant) isReported(s TargetState) bool {
 	return slices.ContainsFunc(a.reports, func(r peerReport) bool { return r.state == s })
 }
 
+// isRequested reports whether most members that answer say that this node is being replaced. One
+// report proves nothing: a member that is cut off, or whose disk hangs, may never learn that an
+// earlier replacement has ended.
+func (a *Applicant) isRequested() bool {
+	lost, member := 0, 0
+	for _, r := range a.reports {
+		switch r.state {
+		case TargetLost:
+			lost++
+		case TargetMember:
+			member++
+		}
+	}
+	return lost > member
+}
+
 // Waiting returns what the applicant waits for, and what an operator can do about it.
 func (a *Applicant) Waiting() string {
 	if a.obstacle != nil {
@@ -269,7 +285,7 @@ func (a *Applicant) Waiting() string {
 	}
 	const rescue = "if a majority has lost its state, see " + manual.Dir + "recovery.md#a-lost-majority"
 	command := fmt.Sprintf("run `lockstep member replace %d`", a.number())
-	requested := a.isReported(TargetLost)
+	requested := a.isRequested()
 	switch {
 	case a.restored && !requested:
 		return "it was restored, but another founding node still runs the old cluster: restore that node from the " +

@@ -233,6 +233,27 @@ func TestTheAdviceOfAnApplicantFollowsItsPeer(t *testing.T) {
 	}
 }
 
+func TestTheAdviceFollowsMostMembers(t *testing.T) {
+	const command, patience = "run `lockstep member replace 3`", "it waits for the leader"
+	for name, c := range map[string]struct {
+		states []TargetState
+		want   string
+	}{
+		"one missed the end of a replacement": {[]TargetState{TargetLost, TargetMember, TargetMember}, command},
+		"one missed the request":              {[]TargetState{TargetMember, TargetLost, TargetLost}, patience},
+		"a tie":                               {[]TargetState{TargetLost, TargetMember}, command},
+	} {
+		a := newApplicant(CauseOutdated, true)
+		h := newMember(t, nil, third).Hello(3)
+		for i, state := range c.states {
+			h.Node, h.TargetState = uint64(4+i), state
+			_ = a.Verify(h)
+		}
+		require.NoError(t, a.EndRound(), name)
+		require.Contains(t, a.Waiting(), c.want, name)
+	}
+}
+
 // A member answers handshakes while it replays its log, with the version that it has reached.
 func TestOnlyARunningMemberShowsThatAReplacementNeedsASwitch(t *testing.T) {
 	replaying := newMember(t, nil, third).Hello(3)
