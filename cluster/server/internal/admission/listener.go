@@ -155,7 +155,8 @@ type Connection struct {
 	held  [3]atomic.Int64              // bytes of the quotas for calls, streams and operations
 	grant atomic.Pointer[access.Grant] // see SetCaller
 
-	writer atomic.Pointer[Claim] // gets the progress of writes, during Transfer.WriteChunk
+	writer   atomic.Pointer[Claim] // gets the progress of writes, during Transfer.WriteChunk
+	timedOut atomic.Bool           // a write has reached its deadline
 
 	// See http_headers.go.
 	inHeaders, isNew            atomic.Bool
@@ -210,9 +211,22 @@ var noConnection Connection
 // the node costs the client only one of them, however long it is.
 const writeTicks = 4
 
-// Write fails if the client takes no byte for Listener.WriteTimeout.
-func (c *Connection) Write(b []byte) (written int, err error) {
+// Write fails if the client takes no byte for Listener.WriteTimeout. After a timeout all writes
+// fail: crypto/tls would send its closing alert behind the missing bytes, and the client would
+// report a forged record ("bad record MAC") instead of a closed connection.
+func (c *Connection) Write(b []byte) (int, error) {
+	if c.timedOut.Load() {
+		return 0, os.ErrDeadlineExceeded
+	}
 	c.forgetHello()
+	n, err := c.writeWithProgress(b)
+	if errors.Is(err, os.ErrDeadlineExceeded) {
+		c.timedOut.Store(true)
+	}
+	return n, err
+}
+
+func (c *Connection) writeWithProgress(b []byte) (written int, err error) {
 	claim := c.writer.Load()
 	if claim == nil {
 		return c.write(b)

@@ -1,7 +1,10 @@
 package admission
 
 import (
+	"io"
 	"net"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"testing"
 	"time"
@@ -74,4 +77,26 @@ func TestWriteCountsSilentTicks(t *testing.T) {
 	written, err = write(1, 0, 0, 0, 0)
 	require.ErrorIs(t, err, os.ErrDeadlineExceeded)
 	require.Equal(t, "a", written)
+}
+
+func TestAnEvictedClientOfTLSSeesAClosedConnection(t *testing.T) {
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		response := http.NewResponseController(w)
+		io.WriteString(w, "sent")
+		response.Flush()
+		NewDownload(&Budget{}, w, r).Evict(true, false)
+		io.WriteString(w, "lost")
+		response.Flush()
+	}))
+	server.Listener = NewListener(server.Listener, 1, prometheus.NewGauge(prometheus.GaugeOpts{Name: "open"}),
+		prometheus.NewCounter(prometheus.CounterOpts{Name: "refused"}))
+	server.StartTLS()
+	defer server.Close()
+
+	response, err := server.Client().Get(server.URL)
+	require.NoError(t, err)
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	require.ErrorIs(t, err, io.ErrUnexpectedEOF)
+	require.Equal(t, "sent", string(body))
 }

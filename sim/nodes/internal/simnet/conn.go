@@ -1,8 +1,10 @@
 package simnet
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/binary"
+	"errors"
 	"io"
 	"math/rand/v2"
 	"net"
@@ -27,6 +29,10 @@ const (
 
 // never is the time at which a segment arrives if its link drops it.
 var never = time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// ErrGap is what a client reads if its server has continued a stream without the bytes that a
+// timeout had left unsent. A real client would notice that only by chance.
+var ErrGap = errors.New("the server has skipped bytes of the stream")
 
 // segment is a piece of a stream, or its end if err is set.
 type segment struct {
@@ -53,6 +59,8 @@ type conn struct {
 	busyUntil time.Time // when a limited bandwidth has carried the last of them
 
 	segmentsLeft int // that this end may send until the connection is reset; 0 for no limit
+	// unsent is the beginning of what a server's last write left because of its deadline.
+	unsent []byte
 
 	closed, wroteEnd bool
 	failure          error // the result of every read and write, once it is set
@@ -318,6 +326,9 @@ func (c *conn) write(b []byte, block bool) (done int, err error) {
 	defer c.n.mu.Unlock()
 	for done < len(b) {
 		if err := c.check(&c.writer); err != nil {
+			if c.accepted && c.unsent == nil && err == os.ErrDeadlineExceeded {
+				c.unsent = slices.Clone(b[done:min(len(b), done+16)])
+			}
 			return done, opError("write", err)
 		}
 		if c.peer.closed || c.peer.failure != nil {
@@ -333,7 +344,11 @@ func (c *conn) write(b []byte, block bool) (done int, err error) {
 		switch size = min(size, len(b)-done, c.n.bufferBytes-c.peer.buffered); {
 		case c.wroteEnd || isPast(until):
 			return done, opError("write", syscall.EPIPE)
+		case size > 0 && !bytes.HasPrefix(b[done:], c.unsent):
+			c.send(segment{sent: time.Now(), err: ErrGap})
+			c.wroteEnd = true
 		case size > 0:
+			c.unsent = nil
 			c.send(segment{sent: time.Now(), data: slices.Clone(b[done : done+size])})
 			if done, c.segmentsLeft = done+size, c.segmentsLeft-1; c.segmentsLeft == 0 {
 				c.send(segment{sent: time.Now(), err: syscall.ECONNRESET})

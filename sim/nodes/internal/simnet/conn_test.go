@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io"
 	"net"
+	"os"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -110,6 +111,22 @@ func TestBlockSelectsConnectionsByTheirTraffic(t *testing.T) {
 			time.AfterFunc(time.Second, n.Unblock)
 			b.Write([]byte("?"))
 			_, err := a.Read(make([]byte, 1))
+			require.ErrorIs(t, err, want)
+		})
+	}
+}
+
+func TestAServerMustResumeWhereItsWriteTimedOut(t *testing.T) {
+	for next, want := range map[string]error{"first": nil, "other": ErrGap} {
+		withPair(t, func(t *testing.T, _ *Network, a, b *conn) {
+			b.accepted = true
+			b.SetWriteDeadline(time.Now())
+			_, err := b.Write([]byte("first"))
+			require.ErrorIs(t, err, os.ErrDeadlineExceeded)
+			b.SetWriteDeadline(time.Time{})
+			b.Write([]byte(next))
+			b.Close()
+			_, err = io.ReadAll(a)
 			require.ErrorIs(t, err, want)
 		})
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
 )
 
 const (
@@ -99,7 +100,8 @@ var (
 	// corruption matches the errors of a client that got bytes which break HTTP, TLS or protobuf.
 	// No fault of the network changes a byte. A stream alone gets PROTOCOL_ERROR if it is not read.
 	corruption = regexp.MustCompile(`connection error: PROTOCOL_ERROR|(FRAME_SIZE|FLOW_CONTROL|COMPRESSION)_ERROR|` +
-		`frame too large|malformed HTTP|bad record MAC|failed to unmarshal the received|invalid character`)
+		`frame too large|malformed HTTP|bad record MAC|failed to unmarshal the received|invalid character|` +
+		simnet.ErrGap.Error())
 	// wrongRefusal matches the permanent refusals that no fault causes.
 	wrongRefusal = regexp.MustCompile(`other-cluster|another cluster|permission.denied`)
 	// redirect matches the refusal of a follower that leaves the request to the leader.
