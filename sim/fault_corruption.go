@@ -127,7 +127,8 @@ func (f *faultInjector) corruptLiveSnapshot(p *process) bool {
 	p.corruption = r
 	if w := p.w; p.role.State == cluster.Leader {
 		// A leader pauses between replacements, so each corruption restarts the time in which
-		// followers must catch up. The fault has no duration that would do so.
+		// followers must catch up. The fault has no duration that would do so. The quorum may need
+		// such a follower, so the times in which writes must succeed restart, too.
 		w.disturbed.progressUntil = max(w.disturbed.progressUntil, w.now+w.electionTimeout())
 	}
 	p.w.probe(probeCorruptSnapshot)

@@ -10,6 +10,7 @@ import (
 
 // SendsMax is the most snapshots that are sent to one peer at a time. Further ones are reported as
 // failed, and raft retries them. Peers share no limit, so that a slow one keeps no other waiting.
+// That costs disk space: a transfer keeps its file open, even after a newer one has replaced it.
 const SendsMax = 2
 
 // snapshotSender limits how many snapshots a leader sends to a peer at once. It also delays the

@@ -246,9 +246,10 @@ func (a *Applicant) isReported(s TargetState) bool {
 	return slices.ContainsFunc(a.reports, func(r peerReport) bool { return r.state == s })
 }
 
-// isRequested reports whether most members that answer say that this node is being replaced. One
-// report proves nothing: a member that is cut off, or whose disk hangs, may never learn that an
-// earlier replacement has ended.
+// isRequested reports whether more than half of the members that answer say that this node is being
+// replaced. A member that is cut off, or whose disk hangs, may never learn that an earlier
+// replacement has ended. In doubt the advice names the command, since a second request is harmless.
+// For EndRound one report is enough, so that the node does not exit just after a request.
 func (a *Applicant) isRequested() bool {
 	lost, member := 0, 0
 	for _, r := range a.reports {
