@@ -15,6 +15,7 @@ type etcdHubWatcher struct {
 	call       *etcdCall
 	ctx        context.Context
 	id, from   uint64
+	first      *watch.Batch // that Watch has waited for, until Next returns it
 	batch      *watch.Batch // that Next has not returned yet
 	needsReady bool         // Next has returned a batch, and the hub does not know that yet
 	local      bool         // see watch.Request.Local
@@ -40,6 +41,10 @@ func (s *etcdServer) Watch(ctx context.Context, r watch.Request) (etcd.Watcher, 
 	}
 	s.watchers = append(s.watchers, h)
 	h.call.held++
+	if h.first, err = h.Next(); err != nil {
+		h.Close()
+		return nil, err
+	}
 	return h, nil
 }
 
@@ -49,6 +54,10 @@ func (h *etcdHubWatcher) send(b *watch.Batch) {
 }
 
 func (h *etcdHubWatcher) Next() (*watch.Batch, error) {
+	if b := h.first; b != nil {
+		h.first = nil
+		return b, nil
+	}
 	s := h.call.server
 	if h.needsReady {
 		s.maybeStall()

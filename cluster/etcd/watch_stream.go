@@ -193,11 +193,6 @@ func (w *watchStream) subscribe(ctx context.Context, q *pb.WatchCreateRequest) (
 	first, err := changes.Next()
 	if err != nil {
 		changes.Close()
-		if r.From == 0 && reasonOf(err) == outcome.ReasonCompacted {
-			// The node has compacted past the watch before confirming it, for example while it
-			// replays its log. The client has named no revision, so a later one will do.
-			return w.subscribe(ctx, q)
-		}
 		return nil, w.Machine().Revision(), err
 	}
 	return changes, first.Revision, nil

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
@@ -177,17 +178,15 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 	w := h.watches
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if r.From == 0 {
-		r.From = h.Machine().Revision() + 1
-	}
+	next := cmp.Or(r.From, h.Machine().Revision()+1)
 	if w.stopped {
-		return nil, &watch.StoppedError{From: r.From}
+		return nil, &watch.StoppedError{From: next}
 	}
 	w.lastID++
 	if err := w.hub.Subscribe(w.lastID, r); err != nil {
 		return nil, err
 	}
-	created := &watcher{dispatcher: w, id: w.lastID, batches: make(chan *watch.Batch, 1), next: r.From, local: r.Local}
+	created := &watcher{dispatcher: w, id: w.lastID, batches: make(chan *watch.Batch, 1), next: next, local: r.Local}
 	w.watchers[created.id] = created
 	w.hasWatchers.Store(true)
 	if !r.Local {

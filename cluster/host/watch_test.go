@@ -100,6 +100,37 @@ func TestAWatchOfWhatIsCompacted(t *testing.T) {
 	w.Close()
 }
 
+// The node installs a snapshot between Watch and the dispatcher's next step. The host is not
+// started, so that the test decides when that step is.
+func TestAWatchFromNowBeginsDespiteACompaction(t *testing.T) {
+	h := &Host{watches: newWatchDispatcher(0)}
+	h.status.Store(&cluster.Status{})
+	install := func(commands ...*kv.Command) {
+		m, err := kv.New(kv.Options{Shards: 1})
+		require.NoError(t, err)
+		limits := kv.DefaultLimits()
+		upgrade := []*kv.Command{{Kind: kv.Upgrade, Limits: &limits}}
+		_, _, err = m.Apply(1, kv.AppendBatch(nil, kv.BatchID{Node: 1}, upgrade), nil)
+		require.NoError(t, err)
+		_, _, err = m.Apply(2, kv.AppendTimedBatch(nil, kv.BatchID{Node: 1}, 0, commands), nil)
+		require.NoError(t, err)
+		(&loop{host: h}).Serve(m)
+	}
+	put := &kv.Command{Kind: kv.Put, Key: []byte("k")}
+	ctx := testContext(t)
+
+	install(put)
+	w, err := h.Watch(ctx, watch.Request{Key: []byte("k"), End: []byte("l"), Local: true})
+	require.NoError(t, err)
+	install(put, put, put, &kv.Command{Kind: kv.Compact, Revision: 3})
+	for h.watches.step() {
+	}
+
+	first, err := w.Next(ctx)
+	require.NoError(t, err)
+	require.Equal(t, &watch.Batch{Revision: 3}, first)
+}
+
 func TestWatchersAreLimited(t *testing.T) {
 	g := newGroup(t, 1, func(c *Config) { c.Server.WatchersMax = 1 }).start()
 	m := g.leader()

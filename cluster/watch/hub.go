@@ -163,10 +163,11 @@ func (h *Hub) Subscribe(id uint64, r Request) error {
 		h.readRevision = h.completeRevision
 		h.retainAfter(h.completeRevision)
 	}
-	if r.From == 0 {
+	fromNow := r.From == 0
+	if fromNow {
 		r.From = h.machine.Revision() + 1
 	}
-	w := &watcher{id: id, request: r, from: r.From, ready: true, listIndex: len(h.list)}
+	w := &watcher{id: id, request: r, from: r.From, fromNow: fromNow, ready: true, listIndex: len(h.list)}
 	h.watchers[id] = w
 	h.list = append(h.list, w)
 	h.index.add(w)
@@ -426,6 +427,10 @@ func (h *Hub) serveQueue(atEnd bool) {
 		w.queued = false
 		switch {
 		case w.canceled || !w.ready:
+		case w.compacted && w.fromNow && !w.started:
+			// The client has neither named nor learned a revision, so a later one will do.
+			w.request.From = h.machine.Revision() + 1
+			h.markBehind(w, w.request.From)
 		case w.compacted:
 			h.sends = append(h.sends, Send{w.id, &Batch{Revision: w.from - 1, Compacted: h.machine.Compacted()}})
 			h.Cancel(w.id)

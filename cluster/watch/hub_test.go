@@ -35,6 +35,7 @@ type client struct {
 	revision uint64 // Batch.Revision of its last batch
 	inside   int    // changes received of the following revision
 	waits    bool   // it has received a batch, and is not ready yet
+	fromNow  bool   // it has named no revision
 	begun    bool
 	batches  int
 }
@@ -75,10 +76,11 @@ func (w *hubFixture) apply(commands ...*kv.Command) {
 func (w *hubFixture) subscribe(r Request) *client {
 	w.next++
 	require.NoError(w.t, w.hub.Subscribe(w.next, r))
-	if r.From == 0 {
+	fromNow := r.From == 0
+	if fromNow {
 		r.From = w.m.Revision() + 1
 	}
-	c := &client{id: w.next, r: r, revision: r.From - 1}
+	c := &client{id: w.next, r: r, revision: r.From - 1, fromNow: fromNow}
 	w.clients = append(w.clients, c)
 	return c
 }
@@ -92,6 +94,7 @@ func (w *hubFixture) step() (more bool) {
 		c := w.clients[at]
 		require.False(w.t, c.waits, "one batch at a time")
 		if s.Batch.Compacted != 0 {
+			require.True(w.t, c.begun || !c.fromNow, "a watch from now begins")
 			require.Equal(w.t, w.m.Compacted(), s.Batch.Compacted)
 			require.Less(w.t, c.revision, s.Batch.Compacted)
 			if c.r.AtFloor {
@@ -143,6 +146,11 @@ func (w *hubFixture) checkBatch(c *client, b *Batch) {
 	c.batches++
 	if !c.begun {
 		c.begun = true
+		if c.fromNow && c.revision < w.m.Compacted() { // it may begin later
+			require.GreaterOrEqual(w.t, b.Revision, c.revision)
+			require.LessOrEqual(w.t, b.Revision, w.m.Revision())
+			c.revision = b.Revision
+		}
 		require.Equal(w.t, &Batch{Revision: c.revision}, b)
 		return
 	}

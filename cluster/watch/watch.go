@@ -10,8 +10,8 @@ import (
 // Request says what to watch.
 type Request struct {
 	Key, End []byte // as in kv.Range
-	// From is the first revision whose changes are wanted; 0 means the next one. It may be a future
-	// revision.
+	// From is the first revision whose changes are wanted. It may be a future revision. With 0 the
+	// watch starts now: after a revision that is current between Subscribe and the first batch.
 	From uint64
 	// AtFloor allows From to be the compaction floor (the oldest readable revision) itself, as etcd
 	// does, if this node still has the changes made at it; see kv.Machine.OldestChange.

@@ -32,6 +32,7 @@ type watcher struct {
 	readRevision uint64          // revision of the last change that reader returned
 	compacted    bool            // the next changes are compacted, so the watch must end
 
+	fromNow        bool // the client has named no revision, and the hub has chosen request.From
 	ready          bool // it can take a batch
 	started        bool // it has received its first batch
 	progressWanted bool // it gets a batch once it is synced, even an empty one
