@@ -16,7 +16,11 @@ func (p *process) isIntact() bool {
 }
 
 // awaitsSuccessor reports whether the node has marked its directory as lost, and has no new one.
-func (p *process) awaitsSuccessor() bool { return p.markedLost && !cluster.IsSuccessor(p.id) }
+// The mark stops only a founder. A joining node can start again, and be accepted with the same
+// directory, which then gets a membership.
+func (p *process) awaitsSuccessor() bool {
+	return p.markedLost && !cluster.IsSuccessor(p.id) && len(p.members.Members) == 0
+}
 
 // powerOff cuts the power, also of a process that has exited, so that everything left on its disk
 // is durable.
