@@ -48,6 +48,7 @@ type promptnessChecker struct {
 	handOver     *handOver
 	handedOver   int64 // when the last hand-over ended
 	diskReported int64 // when a node last learned whether its disk is low
+	shedsUntil   int64 // until when a queue may refuse writes, because one was late
 
 	slow slowNodeChecker
 
@@ -245,6 +246,7 @@ func (c *promptnessChecker) noteTurn(p *process) {
 func (c *promptnessChecker) checkStep(p *process, events []cluster.Event, effects *replica.Effects) {
 	c.slow.checkStep(p, events, effects)
 	c.noteDisturbances(p, events, &effects.Node)
+	c.noteLateWrites(p, effects.Responses)
 	if !c.calm {
 		return
 	}

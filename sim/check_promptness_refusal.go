@@ -6,6 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/internal/overload"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -55,7 +56,23 @@ func (c *promptnessChecker) isExplained(p *process, r *replica.Response, since *
 	return c.handOver != nil || c.handedOver >= since.at
 }
 
-// mayOverload reports whether the plan lowers a limit that applies to the request.
+// overloadCalmNanos without a late write end an overload; see package overload.
+const overloadCalmNanos = 3_000_000_000
+
+// noteLateWrites looks for a write that took long enough to be late in a queue. Small batches can
+// build such a queue without any fault. Which writes it may then refuse is checked in plans with a
+// load; see checkPatientCall.
+func (c *promptnessChecker) noteLateWrites(p *process, responses []replica.Response) {
+	for i := range responses {
+		r := &responses[i]
+		if r.Kind == replica.Write && p.clock.now(c.w.now)-r.Began >= overload.WaitNanos {
+			c.shedsUntil = c.w.now + p.clock.worldDuration(overloadCalmNanos)
+		}
+	}
+}
+
+// mayOverload reports whether the plan lowers a limit that applies to the request, or writes have
+// lately been late.
 func (c *promptnessChecker) mayOverload(r *replica.Response) bool {
 	n := &c.w.plan.Node
 	switch {
@@ -63,6 +80,8 @@ func (c *promptnessChecker) mayOverload(r *replica.Response) bool {
 		return true
 	case r.Kind == replica.Read:
 		return false
+	case c.w.now < c.shedsUntil:
+		return true
 	case r.Forwarded && n.Knobs.ForwardCalls+n.Knobs.ForwardBytes+n.Knobs.AcceptedCalls > 0:
 		return true
 	case r.Command.Session != 0 && r.Command.Sequence-r.Command.Acknowledged > 1:
