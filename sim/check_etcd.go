@@ -89,6 +89,9 @@ func (k *etcdCall) checkRefusal(p *process, q *replica.Response) {
 	mustWait := k.staysOnNode() && k.method != "LeaseKeepAlive" && k.method != "Watch"
 	left := q.Deadline - p.clock.now(p.w.now)
 	wasQueued := q.Began != 0 // a full queue refuses at once
+	if q.Forwarded && p.couldNotForward {
+		return // it was refused for the broken link, even if the same turn then lost the leader
+	}
 	if mustWait && wasQueued && q.Reply.Reason == cluster.ReasonNoLeader && left > 0 && p.shutdown == nil &&
 		p.node.Status().Role.Leader == 0 {
 		k.fail("it is refused for want of a leader, %v before its deadline", time.Duration(left))

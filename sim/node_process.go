@@ -87,6 +87,8 @@ type process struct {
 	inbox     replica.Inbox
 	batch     replica.Batch
 	answered  int // responses since the last turn began
+	// couldNotForward is the node's CannotForward when the last turn began.
+	couldNotForward bool
 	// waking is set while the handling of the replica's inbox (onTurn) is scheduled.
 	waking bool
 	// wakeAt is when the node has asked for a step (cluster.Effects.WakeNanos), by its clock, or 0.

@@ -90,6 +90,7 @@ func onTurn(w *World, ev *event) {
 	p.checkStoreHealthy()
 	p.batch = p.inbox.Take(p.batch, p.answered)
 	p.answered = 0
+	p.couldNotForward = p.node.CannotForward()
 	w.promptness.noteTurn(p)
 	p.replica.Turn(p.clock.now(w.now), p.clock.wall(w.now), &p.batch)
 	for events := p.replica.Next(); events != nil; events = p.replica.Next() {
