@@ -48,7 +48,8 @@ type promptnessChecker struct {
 	handOver     *handOver
 	handedOver   int64 // when the last hand-over ended
 	diskReported int64 // when a node last learned whether its disk is low
-	shedsUntil   int64 // until when a queue may refuse writes, because one was late
+	wasted       bool  // the caller of a late write has left after it was sent
+	shedsUntil   int64 // until when a queue may refuse writes, because one was late since then
 
 	slow slowNodeChecker
 

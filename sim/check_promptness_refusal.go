@@ -59,20 +59,24 @@ func (c *promptnessChecker) isExplained(p *process, r *replica.Response, since *
 // overloadCalmNanos without a late write end an overload; see package overload.
 const overloadCalmNanos = 3_000_000_000
 
-// noteLateWrites looks for a write that took long enough to be late in a queue. Small batches can
-// build such a queue without any fault. Which writes it may then refuse is checked in plans with a
-// load; see checkPatientCall.
+// noteLateWrites looks for what lets a queue refuse writes: one was wasted, and writes are still
+// late. Small batches can build such a queue without any fault. Which writes it may then refuse is
+// checked in plans with a load; see checkPatientCall.
 func (c *promptnessChecker) noteLateWrites(p *process, responses []replica.Response) {
 	for i := range responses {
 		r := &responses[i]
-		if r.Kind == replica.Write && p.clock.now(c.w.now)-r.Began >= overload.WaitNanos {
+		if r.Kind != replica.Write || p.clock.now(c.w.now)-r.Began < overload.WaitNanos {
+			continue
+		}
+		c.wasted = c.wasted || r.Reply.Outcome == cluster.Unknown
+		if c.wasted {
 			c.shedsUntil = c.w.now + p.clock.worldDuration(overloadCalmNanos)
 		}
 	}
 }
 
-// mayOverload reports whether the plan lowers a limit that applies to the request, or writes have
-// lately been late.
+// mayOverload reports whether the plan lowers a limit that applies to the request, or a queue may
+// be shedding load.
 func (c *promptnessChecker) mayOverload(r *replica.Response) bool {
 	n := &c.w.plan.Node
 	switch {
