@@ -139,14 +139,32 @@ func onLivenessPhaseEnd(w *World, ev *event) {
 		w.at(due+int64(w.plan.Liveness), onLivenessPhaseEnd, ev.a, 0, nil)
 		return
 	}
+	if due := int64(w.plan.Safety+w.plan.Liveness) + w.faultyNodeQueueTime(); w.now < due {
+		w.at(due, onLivenessPhaseEnd, ev.a, 0, nil)
+		return
+	}
 	w.finished = true
 	switch {
 	case w.isQuiescent():
 	case !w.canLose(nil):
 		w.probe(probeNoQuorum)
 	default:
-		w.fail("liveness", "%s, %.1f s after all faults ended", w.pendingWork(), float64(w.plan.Liveness)/1e9)
+		waited := w.now - int64(w.plan.Safety)
+		w.fail("liveness", "%s, %.1f s after all faults ended", w.pendingWork(), float64(waited)/1e9)
 	}
+}
+
+// faultyNodeQueueTime returns how long a client may wait for its turn at a node with a permanent
+// fault, if the plan lowers the limit on pending requests. That node holds each request for an
+// entire attempt, and refuses the others as overloaded. Only a client whose attempt has timed out
+// goes to another node, so clients without a deadline, such as watchers, leave a few at a time.
+func (w *World) faultyNodeQueueTime() int64 {
+	isFaulty := func(p *process) bool { return p.up && p.permanentFault != "" }
+	if w.plan.Node.Pending == 0 || !slices.ContainsFunc(w.processes, isFaulty) {
+		return 0
+	}
+	turns := int64(len(w.actors) / w.plan.Node.Pending)
+	return turns * (int64(w.plan.Clients.Attempt) + 2*watcherBackoffMax)
 }
 
 // isQuiescent reports whether the cluster has nothing left to do: every call has finished, all

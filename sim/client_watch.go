@@ -105,10 +105,13 @@ func (c *watcher) pendingWork() string {
 
 func (c *watcher) finish() {}
 
+// watcherBackoffMax is a watcher's policy.Config.BackoffMax, in nanoseconds.
+const watcherBackoffMax = 500_000_000
+
 func newWatcher(w *World, number int) *watcher {
 	c := &watcher{w: w, number: number, random: plan.NewStream(w.plan.Seed, "watcher", uint64(number))}
 	c.config = policy.Config{
-		Nodes: w.plan.Nodes + w.plan.Spares, BackoffMin: 10_000_000, BackoffMax: 500_000_000,
+		Nodes: w.plan.Nodes + w.plan.Spares, BackoffMin: 10_000_000, BackoffMax: watcherBackoffMax,
 		AttemptTime: int64(w.plan.Clients.Attempt), InFlightMax: 1,
 	}
 	var err error
