@@ -93,10 +93,12 @@ func (st *Store) Applied() uint64 { return uint64(len(st.Summaries) - 1) }
 func (st *Store) Summary() Summary { return st.Summaries[len(st.Summaries)-1] }
 
 // Apply applies the next committed entry, and checks that no command takes effect more often than
-// it was proposed.
+// it was proposed. For an entry without a batch, such as a new leader's first, b is the zero value.
 func (st *Store) Apply(b *kv.Batch) (wrong string) {
 	st.Summaries = append(st.Summaries, st.Summary())
-	st.advanceTime(b)
+	if b.Version != 0 {
+		st.advanceTime(b)
+	}
 	for i := range b.Commands {
 		c := &b.Commands[i]
 		f := st.Record(b.ID.Node, b.ID.Epoch, c)
