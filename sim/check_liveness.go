@@ -155,8 +155,8 @@ func onLivenessPhaseEnd(w *World, ev *event) {
 }
 
 // faultyNodeQueueTime returns how long a client may wait for its turn at a node with a permanent
-// fault, if the plan lowers the limit on pending requests. That node holds each request for an
-// entire attempt, and refuses the others as overloaded. Only a client whose attempt has timed out
+// fault, if the plan lowers the limit on pending requests. That node holds a client's requests for
+// up to an attempt's time, and refuses the others as overloaded. Only a client that has timed out
 // goes to another node, so clients without a deadline, such as watchers, leave a few at a time.
 func (w *World) faultyNodeQueueTime() int64 {
 	isFaulty := func(p *process) bool { return p.up && p.permanentFault != "" }

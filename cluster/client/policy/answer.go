@@ -68,9 +68,9 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 		return c.handleDone(now, random, op, &a)
 	}
 	// ReasonDeadline after a long wait means that the node let the request time out, and so does a
-	// second one in a row, from a node with a short timeout. The node may be partitioned, or
-	// removed without knowing it. It would respond the same way again, so the client moves on.
-	timedOut := a.Reason == ReasonDeadline && (c.hasWaitedLong(now, op) || op.reason == ReasonDeadline)
+	// second one, from a node with a short timeout. The node may be partitioned, or removed
+	// without knowing it. It would respond the same way again, so the client moves on.
+	timedOut := a.Reason == ReasonDeadline && (c.hasWaitedLong(now, op) || op.deadlineRefused)
 	if a.isUnknown() && op.mayWrite() {
 		op.markUnknown(a.Reason)
 	} else {

@@ -54,6 +54,9 @@ type Operation struct {
 	// reason is the reason of the last refused attempt. A failed connection does not replace a
 	// reason that a node has given.
 	reason Reason
+	// deadlineRefused is true if the last refusal had ReasonDeadline. Refusals for overload don't
+	// count, because the queue of a faulty node is full of requests that wait for their timeout.
+	deadlineRefused bool
 	// session and sequence identify the write to the store, which deduplicates by them. They change
 	// only if no attempt so far had an unknown outcome.
 	session, sequence uint64
@@ -119,6 +122,9 @@ func (op *Operation) markUnknown(reason Reason) {
 func (op *Operation) markRefused(reason Reason) {
 	if op.reason == ReasonNone || reason != ReasonUnreachable {
 		op.reason = reason
+	}
+	if reason != ReasonUnreachable && reason != ReasonOverloaded {
+		op.deadlineRefused = reason == ReasonDeadline
 	}
 }
 

@@ -66,6 +66,31 @@ func TestAWriteStaysWithANodeThatCompletesOthers(t *testing.T) {
 	}
 }
 
+func TestOverloadDoesNotHideThatRequestsTimeOut(t *testing.T) {
+	for name, test := range map[string]struct {
+		refusals []Reason
+		stays    bool
+	}{
+		"only overload": {[]Reason{ReasonOverloaded, ReasonOverloaded, ReasonOverloaded}, true},
+		"one timeout":   {[]Reason{ReasonOverloaded, ReasonDeadline, ReasonOverloaded}, true},
+		"two timeouts":  {[]Reason{ReasonDeadline, ReasonOverloaded, ReasonDeadline}, false},
+	} {
+		c, err := New(Config{Nodes: 3, BackoffMin: 1, BackoffMax: 1, AttemptTime: 2 * second, InFlightMax: 8})
+		require.NoError(t, err)
+		now, op := int64(0), Operation{Kind: Read}
+		d := c.Start(now, 0, &op)
+		for _, reason := range test.refusals {
+			if d.Action == Wait {
+				now = d.At
+				d = c.Wake(now, 0, &op)
+			}
+			now += 100 * millisecond
+			d = c.Answered(now, 0, &op, d.Attempt, refusedAs(reason))
+		}
+		require.Equal(t, test.stays, c.Target() == 0, name)
+	}
+}
+
 // offerWrites starts a write with a timeout of 5 s every 100 ms for a minute, on a client that has
 // 10 in flight. took gives the duration of an attempt. The result counts the outcomes after 20 s.
 func offerWrites(t *testing.T, took func(sentAt int64) int64) map[Outcome]int {
