@@ -29,6 +29,11 @@ const (
 	// hiddenOutage is added to that if no large write reaches the leader. It then resigns only
 	// after the forwarding connections of a quorum have each timed out twice.
 	hiddenOutage = 3 * userTimeout
+	// A stalled leader first resigns after resignElections election timeouts. Each resignation may
+	// double that time.
+	resignElections = 6
+	// A node ends its watches only after it has been unready for watchElections election timeouts.
+	watchElections = 12
 	// lockTTL is the default, with which a holder must keep its lock.
 	lockTTL = 10 * time.Second
 )
@@ -62,6 +67,9 @@ type partialFault struct {
 	// hidden is set if the large writes don't reach the leader, which so has nothing to commit.
 	// Keep-alives then wait after those writes, and a holder may lose its lock.
 	hidden bool
+	// resignations counts those of the node before the fault. After one, it may remain the leader
+	// for longer than a holder can keep its lock.
+	resignations uint64
 }
 
 func (f partialFault) String() string { return fmt.Sprintf("n%d %s", f.node, f.kind) }
@@ -124,6 +132,7 @@ func (c *Clients) checkPartialFault(r *rand.Rand, kinds ...string) {
 func (c *Clients) drawPartialFault(r *rand.Rand, leader int, kinds []string) partialFault {
 	f := partialFault{kind: draw(r, kinds...)}
 	f.node = draw(r, leader, c.followerOf(r, leader))
+	f.resignations = c.Status(f.node).Resignations
 	f.routes = []string{draw(r, allAddresses, oneAddress)}
 	// A client can't follow a redirect through a balancer.
 	if c.Config.Server.Writes != "redirect" && c.Config.Server.FollowerReads {
@@ -180,14 +189,15 @@ func (c *Clients) injectPartialFault(f partialFault, leader int, marked time.Tim
 // probeHolder verifies that a Go client can write and read a key, and keeps its lock.
 func (c *Clients) probeHolder(f partialFault, route string, g *client.Client, key string, lock recipes.Held) {
 	who := fmt.Sprintf("%v, and a Go client with %s", f, route)
-	served := c.probe(f, who, func(ctx context.Context) error {
+	served := c.probe(who, c.outageMax(f), func(ctx context.Context) error {
 		if _, err := g.Put(ctx, []byte(key), []byte(f.value)); err != nil {
 			return err
 		}
 		_, err := g.Get(ctx, []byte(key))
 		return err
 	})
-	if served && !f.hidden && lock.Err() != nil {
+	mayLoseLock := f.hidden || f.resignations > 0
+	if served && !mayLoseLock && lock.Err() != nil {
 		c.failf(partialCheck, "%s has lost its lock: %v", who, lock.Err())
 	}
 }
@@ -200,7 +210,7 @@ func (c *Clients) probeNode(f partialFault, kv kvClient, node int) {
 		who = fmt.Sprintf("%v, reports that it is ready, and", f)
 	}
 	key, value := fmt.Sprint(partialPrefix, "node-", node), largeValue
-	c.probe(f, who, func(ctx context.Context) error {
+	c.probe(who, c.outageMax(f), func(ctx context.Context) error {
 		if node == f.node && !c.Status(node).Ready {
 			return nil
 		}
@@ -235,7 +245,8 @@ func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, f partial
 	return func() {
 		kv, began := c.open(wayEtcd, Admin), time.Now()
 		defer kv.Close()
-		c.probe(f, fmt.Sprintf("%v, and a watch there", f), func(ctx context.Context) error {
+		bound := c.outageMax(f) + c.elections(watchElections)
+		c.probe(fmt.Sprintf("%v, and a watch there", f), bound, func(ctx context.Context) error {
 			if ended.Load() || delivered.Load() > began.Add(time.Second).UnixNano() {
 				return nil
 			}
@@ -246,13 +257,20 @@ func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, f partial
 	}
 }
 
-// probe repeats try until it succeeds after lockTTL has passed. It records a violation, and returns
-// false, if the failed attempts and the pauses after them take too long in all.
-func (c *Clients) probe(f partialFault, who string, try func(context.Context) error) bool {
-	bound, outage := userTimeout+c.elections(outageElections), time.Duration(0)
+// outageMax returns for how long a node or a client may fail under the fault.
+func (c *Clients) outageMax(f partialFault) time.Duration {
+	addedPatience := (resignElections << f.resignations) - resignElections
+	bound := userTimeout + c.elections(outageElections+addedPatience)
 	if f.hidden {
 		bound += hiddenOutage
 	}
+	return bound
+}
+
+// probe repeats try until it succeeds after lockTTL has passed. It records a violation, and returns
+// false, if the failed attempts and the pauses after them take longer than bound in all.
+func (c *Clients) probe(who string, bound time.Duration, try func(context.Context) error) bool {
+	var outage time.Duration
 	for end := time.Now().Add(lockTTL); ; {
 		began := time.Now()
 		ctx, cancel := c.call(context.Background())
