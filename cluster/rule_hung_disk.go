@@ -115,7 +115,9 @@ func (n *Node) resignIfDiskHangs() {
 		n.triedTransferees = append(n.triedTransferees, to)
 		hung := SlowNode{ID: n.config.ID, Cause: SlowDisk, Nanos: int64(n.appendTicks()) * n.config.TickNanos}
 		n.handOver(HandOver{To: to, Slow: hung})
-	case len(n.triedTransferees) > 0:
+	default:
+		// No transfer has worked, or no voter is known to have the entire log. The others are a
+		// quorum, so one of them has all committed entries, and can win an election.
 		n.stepDown()
 	}
 }
