@@ -92,7 +92,8 @@
 //
 // If the reads and previous values of a write exceed kv.TxnReadBytesMax, the node reads them from
 // the history afterwards. If they have been compacted by then, which with a short history the write
-// itself can cause, the call ends with an unknown outcome although the write has taken effect.
+// itself can cause, the call ends with an unknown outcome although the write has taken effect. The
+// same happens if the node is overloaded, and refuses that read.
 //
 // If a response's keys are read again for each part, a compaction meanwhile closes the connection
 // unless the remaining keys are unchanged, since gRPC can't fail a message that has begun. The

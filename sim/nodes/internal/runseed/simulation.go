@@ -56,7 +56,7 @@ func newSimulation(s *setup) (*simulation, error) {
 	sim.clients = workloads.New(workloads.Cluster{
 		Network: sim.Network, Nodes: places, Config: s.config, Security: security, Logf: log.printf,
 		Seed: s.seed, Status: sim.status, MarkFailure: log.markFailure, Revisions: sim.revisions,
-		SmallLimits: s.tight, SmallQueues: s.hasSmallQueues(),
+		SmallLimits: s.tight, SmallQueues: s.hasSmallQueues(), SmallReadBudget: s.knobs.TxnReadBytes != 0,
 	}, s.workloads)
 	log.printf("%v; workloads %v", s, s.workloads)
 	if s.has("knobs") {

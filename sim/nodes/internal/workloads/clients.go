@@ -140,6 +140,8 @@ type Cluster struct {
 	// SmallLimits means that even well-behaved clients reach the limits of Config. With SmallQueues
 	// they reach those of forwarded writes.
 	SmallLimits, SmallQueues bool
+	// SmallReadBudget means that an ordinary write may not return what it has read or replaced.
+	SmallReadBudget bool
 	// Revisions returns the newest revision, and the newest compaction floor, of any node so far.
 	Revisions func() (newest, floor uint64)
 	// Status returns that of a node's latest process, or the zero value before it serves.

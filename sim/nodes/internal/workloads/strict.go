@@ -108,6 +108,9 @@ var (
 	redirect = regexp.MustCompile(`not leader|status 307`)
 	// limitReached matches the errors that small limits cause.
 	limitReached = regexp.MustCompile(`(?i)too many|overloaded|session-expired`)
+	// etcdUnknown matches etcd's unknown outcome. A write gets it if the node must read the
+	// previous values afterwards, and a limit refuses that read.
+	etcdUnknown = regexp.MustCompile(`etcdserver: request timed out`)
 	// connectionClosed matches the errors of a request that crosses the end of an idle connection.
 	// The client may still be writing the body when its transport closes its own end.
 	connectionClosed = regexp.MustCompile(`EOF|connection reset|broken pipe|closed idle connection|GOAWAY|` +
@@ -139,6 +142,7 @@ func (c *Clients) checkErrorIn(strict bool, what string, err error) {
 	case redirects && redirect.MatchString(text):
 		c.countNotJudged("redirects that a client did not follow")
 	case (c.SmallLimits || c.SmallQueues) && limitReached.MatchString(text),
+		c.SmallLimits && c.SmallReadBudget && etcdUnknown.MatchString(text),
 		closesIdle && connectionClosed.MatchString(text):
 		c.countNotJudged("errors at small limits")
 	default:

@@ -15,9 +15,11 @@ import (
 
 func TestAnErrorNeedsACause(t *testing.T) {
 	redirected, limited := errors.New("status 307"), errors.New("etcdserver: too many requests")
+	unknown := errors.New("etcdserver: request timed out")
 	for _, test := range []struct {
 		name                string
 		strict, smallLimits bool
+		smallReadBudget     bool
 		writes              string
 		err                 error
 		fails               bool
@@ -31,10 +33,14 @@ func TestAnErrorNeedsACause(t *testing.T) {
 		{name: "the end of an idle connection", strict: true, smallLimits: true, err: net.ErrClosed},
 		{name: "the end of a connection without a limit", strict: true, err: net.ErrClosed, fails: true},
 		{name: "a default limit", strict: true, err: limited, fails: true},
+		{name: "a limit on the read after a write", strict: true, smallLimits: true, smallReadBudget: true, err: unknown},
+		{name: "no read after the write", strict: true, smallLimits: true, err: unknown, fails: true},
+		{name: "no limit on that read", strict: true, smallReadBudget: true, err: unknown, fails: true},
 	} {
 		mark := func(_ time.Time, _, text string) string { return text }
 		c := New(Cluster{Config: host.Default(), MarkFailure: mark, SmallLimits: test.smallLimits}, nil)
 		c.Config.Server.Writes, c.Config.Server.ConnectionsMax = test.writes, 10
+		c.SmallReadBudget = test.smallReadBudget
 		c.strict.Store(test.strict)
 		c.checkError("a call", test.err)
 		require.Equal(t, test.fails, c.hasFailed(), test.name)
