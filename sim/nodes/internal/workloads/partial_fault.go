@@ -67,8 +67,8 @@ type partialFault struct {
 	// hidden is set if the large writes don't reach the leader, which so has nothing to commit.
 	// Keep-alives then wait after those writes, and a holder may lose its lock.
 	hidden bool
-	// resignations counts those of the node before the fault. After one, it may remain the leader
-	// for longer than a holder can keep its lock.
+	// resignations counts the node's earlier ones, if the fault stalls it as the leader. After one,
+	// it may remain the leader for longer than a holder can keep its lock.
 	resignations uint64
 }
 
@@ -105,7 +105,7 @@ func (c *Clients) checkPartialFault(r *rand.Rand, kinds ...string) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	if f.kind != clientMTU {
-		probes = append(probes, c.watchAtFaultyNode(ctx, r, f))
+		probes = append(probes, c.watchAtFaultyNode(ctx, r, &f))
 	}
 
 	// The fault begins at any moment between two keep-alives.
@@ -118,6 +118,9 @@ func (c *Clients) checkPartialFault(r *rand.Rand, kinds ...string) {
 		return // redirected writes never make this leader resign
 	}
 	f.hidden = missesWrites && f.value == largeValue
+	if f.node == leader && f.kind != cutOff {
+		f.resignations = c.Status(leader).Resignations
+	}
 	c.injectPartialFault(f, leader, marked)
 	var probing sync.WaitGroup
 	for _, probe := range probes {
@@ -132,7 +135,6 @@ func (c *Clients) checkPartialFault(r *rand.Rand, kinds ...string) {
 func (c *Clients) drawPartialFault(r *rand.Rand, leader int, kinds []string) partialFault {
 	f := partialFault{kind: draw(r, kinds...)}
 	f.node = draw(r, leader, c.followerOf(r, leader))
-	f.resignations = c.Status(f.node).Resignations
 	f.routes = []string{draw(r, allAddresses, oneAddress)}
 	// A client can't follow a redirect through a balancer.
 	if c.Config.Server.Writes != "redirect" && c.Config.Server.FollowerReads {
@@ -226,7 +228,7 @@ func (c *Clients) probeNode(f partialFault, kv kvClient, node int) {
 
 // watchAtFaultyNode opens a watch over HTTP, and one that stays at its node in any outage. It
 // returns a probe that the first one delivers the writes of the other probes, unless it ends.
-func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, f partialFault) (probe func()) {
+func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, f *partialFault) (probe func()) {
 	p, node := c.connect(&program{caller: Admin}), f.node
 	context.AfterFunc(ctx, func() { p.Close() })
 	var ended atomic.Bool
@@ -245,7 +247,7 @@ func (c *Clients) watchAtFaultyNode(ctx context.Context, r *rand.Rand, f partial
 	return func() {
 		kv, began := c.open(wayEtcd, Admin), time.Now()
 		defer kv.Close()
-		bound := c.outageMax(f) + c.elections(watchElections)
+		bound := c.outageMax(*f) + c.elections(watchElections)
 		c.probe(fmt.Sprintf("%v, and a watch there", f), bound, func(ctx context.Context) error {
 			if ended.Load() || delivered.Load() > began.Add(time.Second).UnixNano() {
 				return nil
