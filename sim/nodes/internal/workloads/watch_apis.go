@@ -12,6 +12,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"time"
 
@@ -270,6 +271,7 @@ func (e *etcdClient) watch(ctx context.Context, node int, q watchRequest, yield 
 // watchWithClientv3 shares a stream with the program's other watches at the node.
 func (e *etcdClient) watchWithClientv3(ctx context.Context, node int, q watchRequest, yield yieldFunc) error {
 	ctx, etcd := pick(ctx, clientv3.WithRequireLeader(ctx)), e.client(pick(node, node, 0))
+	start := clientv3Start{fromNow: q.from == 0}
 	for r := range etcd.Watch(ctx, q.key, chosen([]option[clientv3.OpOption]{
 		{true, clientv3.WithRange(q.end)}, {true, clientv3.WithRev(toEtcd(int64(q.from)))},
 		{true, clientv3.WithCreatedNotify()}, {rand.N(2) == 0, clientv3.WithFragment()},
@@ -282,6 +284,9 @@ func (e *etcdClient) watchWithClientv3(ctx context.Context, node int, q watchReq
 		response := &pb.WatchResponse{
 			Header: r.Header, Created: r.Created, CompactRevision: r.CompactRevision, Events: r.Events,
 		}
+		if !start.trim(response) {
+			continue
+		}
 		if err := yieldResponse(response, q, yield); err != nil {
 			return err
 		}
@@ -290,6 +295,25 @@ func (e *etcdClient) watchWithClientv3(ctx context.Context, node int, q watchReq
 		}
 	}
 	return cmp.Or(ctx.Err(), errors.New("clientv3 has ended the watch"))
+}
+
+// clientv3Start corrects the start of a watch from now. If its stream breaks before any further
+// response, clientv3 resumes at the revision of the confirmation, and not after it. The watch then
+// gets that revision's events, also from etcd.
+type clientv3Start struct {
+	fromNow     bool
+	confirmedAt int64 // the confirmation's revision; 0 once another response has arrived
+}
+
+// trim removes those events from a response. It returns false if the response had no others.
+func (s *clientv3Start) trim(r *pb.WatchResponse) bool {
+	hadEvents := len(r.Events) > 0
+	r.Events = slices.DeleteFunc(r.Events, func(e *mvccpb.Event) bool { return e.Kv.ModRevision == s.confirmedAt })
+	s.confirmedAt = 0
+	if r.Created && s.fromNow {
+		s.confirmedAt = r.Header.Revision
+	}
+	return !hadEvents || len(r.Events) > 0
 }
 
 // yieldResponse passes on a response of etcd's API, or returns the error that it reports.
