@@ -54,7 +54,8 @@ func (w *World) endSilenceIfDone() {
 var probeSilence = newProbe("silence after the faults", "the nodes finished their work without any new request")
 
 // onNudgeLeader sends a write to a leader whose disk hangs permanently, or whose entries never
-// arrive. With reads alone the leader would never notice the fault and never resign.
+// arrive. With reads alone the leader would never notice the fault and never resign. ev.a is the
+// commit index at the previous call.
 func onNudgeLeader(w *World, ev *event) {
 	if !slices.ContainsFunc(w.processes, func(p *process) bool {
 		return p.permanentFault == plan.DiskHang || isPartial(p.permanentFault)
@@ -63,12 +64,16 @@ func onNudgeLeader(w *World, ev *event) {
 	}
 	o := &plan.Operation{Client: 1, Do: plan.Delete}
 	k := &call{plan: o}
+	// Small entries may pass a wrong MTU, and one of them may be uncommitted at every call.
+	commit := w.checks.commitIndex()
+	commits := ev.a != 0 && commit > ev.a
+	ev.a = commit
 	switch l := w.leader(); {
-	case l == nil || l.isWriting():
+	case l == nil || (l.isWriting() && !commits):
 	case l.permanentFault == plan.DiskHang:
 		o.Key = "k1"
 	case l.permanentFault == plan.CutForward: // the followers report that
-	case isPartial(l.permanentFault) && l.node.Marks().Commit == l.node.Marks().Last:
+	case isPartial(l.permanentFault) && (commits || l.node.Marks().Commit == l.node.Marks().Last):
 		o.Key, o.Target = strings.Repeat("k", plan.KeyBytesMax), plan.Leader
 		k.op.Sessionless = true // a session might be opened through a follower, whose link is stuck
 	}
