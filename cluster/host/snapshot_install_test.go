@@ -4,6 +4,7 @@ import (
 	"io"
 	"net/http"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
@@ -45,6 +47,13 @@ func TestTheOldStateIsReleasedBeforeTheNewOneIsBuilt(t *testing.T) {
 	// with its append the follower's log says that the one before is committed
 	g.leader().mustPut("k000000", "first")
 	late.get("k000000")
+	// A follower may apply a committed entry before its own append is durable.
+	written := late.host.Machine().Applied()
+	eventually(t, "the followers have acknowledged the append", func() bool {
+		peers := g.leader().host.Status().Peers
+		lags := func(p cluster.PeerStatus) bool { return p.Match < written }
+		return len(peers) > 0 && !slices.ContainsFunc(peers, lags)
+	})
 	late.kill()
 	g.leader().fill("k", 1000, 1000)
 
