@@ -19,6 +19,7 @@ type availabilityChecker struct {
 	catchUp     catchUpTracker
 	applied     uint64 // the sum of the healthy members' applied indexes
 	lastCommit  uint64 // the commit index at the previous check
+	couldStall  bool   // the leader had a partial fault at the previous check
 	// waitedAt has, by the number of a process, the last time at which waitsForSmallChunks held.
 	waitedAt [plan.NodesMax + plan.SparesMax + 1]int64
 
@@ -57,6 +58,12 @@ func onAvailabilityCheck(w *World, _ *event) {
 	}
 	l := w.leader()
 	mayStall := l != nil && l.mayStall()
+	if s.couldStall && !mayStall {
+		// That leader was allowed a longer stall. It has lost its role or its fault, so the usual
+		// time begins only now.
+		s.stalledSince = w.now
+	}
+	s.couldStall = mayStall
 	if set != s.healthySet || mayStall {
 		// Restart the time that the healthy members get to catch up. A node that has just returned
 		// needs it, and so does one that its leader does not reach.
