@@ -94,8 +94,9 @@ func (c *contradictionChecker) checkStep(p *process, commit uint64, events []clu
 		w.fail("contradiction", "n%d gives up its committed entry %d for another log", p.number, at)
 	}
 	// In a term that has had two leaders, raft takes an uncommitted entry for the other leader's.
-	// The nodes notice that only once it is committed.
-	if l := w.process(p.role.Leader); l == nil || l.fork == p.fork {
+	// The nodes notice that only once it is committed. p.role is still that before the step, whose
+	// message may both name the leader and commit the entry.
+	if l := w.process(p.node.Status().Role.Leader); l == nil || l.fork == p.fork {
 		p.ownCommit = p.node.Marks().Commit
 	}
 	for _, m := range e.Messages {
