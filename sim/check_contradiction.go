@@ -93,11 +93,15 @@ func (c *contradictionChecker) checkStep(p *process, commit uint64, events []clu
 	if at := before + p.fork; min(before, p.fork) == 0 && at != 0 && at <= commit {
 		w.fail("contradiction", "n%d gives up its committed entry %d for another log", p.number, at)
 	}
-	// In a term that has had two leaders, raft takes an uncommitted entry for the other leader's.
-	// The nodes notice that only once it is committed. p.role is still that before the step, whose
-	// message may both name the leader and commit the entry.
-	if l := w.process(p.node.Status().Role.Leader); l == nil || l.fork == p.fork {
-		p.ownCommit = p.node.Marks().Commit
+	// In a term that has had two leaders, raft takes an uncommitted entry for the other leader's,
+	// and acknowledges it. The nodes notice that only from a report after the commit.
+	for i := range events {
+		if m := events[i].Message; m.GetType() == raftpb.MsgApp {
+			l := w.process(m.GetFrom())
+			if at := l.fork + p.fork; l.fork != p.fork && commit < at && at <= p.node.Marks().Last {
+				p.mistakenAt = at
+			}
+		}
 	}
 	for _, m := range e.Messages {
 		if !isReport(m) && p.reports(m.GetTo()) {
@@ -112,7 +116,7 @@ func (c *contradictionChecker) checkStep(p *process, commit uint64, events []clu
 				m.GetTerm() == p.role.Term && !m.GetReject()
 		})
 		q := w.process(peer.ID)
-		if at := p.conflict(q); acked && at != 0 && at <= min(peer.Match, q.ownCommit) {
+		if at := p.conflict(q); acked && at != 0 && at <= peer.Match && at != q.mistakenAt {
 			w.fail("contradiction", "n%d counts n%d for entry %d, though their logs differ at entry %d",
 				p.number, peer.ID, peer.Match, at)
 		}
