@@ -70,7 +70,7 @@ func onNudgeLeader(w *World, ev *event) {
 	ev.a = commit
 	switch l := w.leader(); {
 	case l == nil || (l.isWriting() && !commits):
-	case l.permanentFault == plan.DiskHang:
+	case l.permanentFault == plan.DiskHang && !l.isWriting():
 		o.Key = "k1"
 	case l.permanentFault == plan.CutForward: // the followers report that
 	case isPartial(l.permanentFault) && (commits || l.node.Marks().Commit == l.node.Marks().Last):
