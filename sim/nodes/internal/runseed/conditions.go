@@ -59,8 +59,8 @@ func (s *setup) drawKnobs(r *rand.Rand) {
 	// Its range fits the core simulator's states. Here a snapshot has megabytes, and a sync for
 	// each few kilobytes would make it take minutes.
 	s.knobs.SnapshotSyncBytes *= 256
-	// The same holds here. Recovery scans the unused part of a segment, up to a megabyte, and with
-	// slow steps each read takes time.
+	// This range also fits only the core simulator. Recovery scans the unused part of a segment, up
+	// to a megabyte, and with slow steps each read takes time.
 	s.knobs.LogReadBytes *= 32
 	// These limits would fail valid transactions, some with an unknown outcome.
 	s.knobs.EtcdTxnKeys, s.knobs.EtcdComparedKeys = 0, 0

@@ -67,8 +67,8 @@ type partialFault struct {
 	// hidden is set if the large writes don't reach the leader, which so has nothing to commit.
 	// Keep-alives then wait after those writes, and a holder may lose its lock.
 	hidden bool
-	// resignations counts the node's earlier ones, if the fault stalls it as the leader. After one,
-	// it may remain the leader for longer than a holder can keep its lock.
+	// resignations is how often the node has resigned before, or 0 unless the fault stalls it as
+	// the leader. After one, it may remain the leader for longer than a holder can keep its lock.
 	resignations uint64
 }
 

@@ -299,7 +299,7 @@ func (e *etcdClient) watchWithClientv3(ctx context.Context, node int, q watchReq
 
 // clientv3Start corrects the start of a watch from now. If its stream breaks before any further
 // response, clientv3 resumes at the revision of the confirmation, and not after it. The watch then
-// gets that revision's events, also from etcd.
+// gets that revision's events, also from etcd. Watches over plain gRPC check the node's own start.
 type clientv3Start struct {
 	fromNow     bool
 	confirmedAt int64 // the confirmation's revision; 0 once another response has arrived
