@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
 )
 
@@ -106,8 +107,10 @@ var (
 	wrongRefusal = regexp.MustCompile(`other-cluster|another cluster|permission.denied`)
 	// redirect matches the refusal of a follower that leaves the request to the leader.
 	redirect = regexp.MustCompile(`not leader|status 307`)
-	// limitReached matches the errors that small limits cause.
-	limitReached = regexp.MustCompile(`(?i)too many|overloaded|session-expired`)
+	// limitReached matches the errors that small limits cause. etcd's health probes give only the
+	// title of a refusal.
+	limitReached = regexp.MustCompile(`(?i)too many|overloaded|session-expired|` +
+		outcome.ReasonOverloaded.Definition().Title)
 	// etcdUnknown matches etcd's unknown outcome. A write gets it if the node must read the
 	// previous values afterwards, and a limit refuses that read.
 	etcdUnknown = regexp.MustCompile(`etcdserver: request timed out`)

@@ -16,6 +16,7 @@ import (
 func TestAnErrorNeedsACause(t *testing.T) {
 	redirected, limited := errors.New("status 307"), errors.New("etcdserver: too many requests")
 	unknown := errors.New("etcdserver: request timed out")
+	probe := errors.New("status 503: [-]linearizable_read failed: A queue of this node is full")
 	for _, test := range []struct {
 		name                string
 		strict, smallLimits bool
@@ -30,6 +31,8 @@ func TestAnErrorNeedsACause(t *testing.T) {
 		{name: "a redirect that is configured", strict: true, writes: "redirect", err: redirected},
 		{name: "a redirect that is not", strict: true, writes: "forward", err: redirected, fails: true},
 		{name: "a small limit", strict: true, smallLimits: true, err: limited},
+		{name: "a small limit on a health probe", strict: true, smallLimits: true, err: probe},
+		{name: "a default limit on a health probe", strict: true, err: probe, fails: true},
 		{name: "the end of an idle connection", strict: true, smallLimits: true, err: net.ErrClosed},
 		{name: "the end of a connection without a limit", strict: true, err: net.ErrClosed, fails: true},
 		{name: "a default limit", strict: true, err: limited, fails: true},
