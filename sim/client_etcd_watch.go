@@ -45,6 +45,8 @@ type etcdWatchStream struct {
 	*etcdCall
 	creating  []*etcdWatch      // whose requests have no response yet, in order
 	fragments *pb.WatchResponse // the first fragments of a response, merged, or nil
+	// endedWatch is set once the node has canceled a watch of clientv3 without a request.
+	endedWatch bool
 
 	// These fields concern the request that the handler has received last.
 	receivedAt  int64 // the node's revision
@@ -221,8 +223,11 @@ func (c *etcdWatcher) receive(s *etcdWatchStream, r *pb.WatchResponse) (wrong st
 	}
 	events = append(events, r.Events...)
 	found := r.WatchId == -1
-	if found {
-		s.gotProgress = r.Header.Revision
+	if found && s.endedWatch {
+		return "a response for all watches follows a cancellation, which can make clientv3 panic"
+	}
+	if found || (s.endedWatch && len(events) == 0 && !r.Canceled) {
+		s.gotProgress = max(s.gotProgress, r.Header.Revision)
 	}
 	q, _ := s.request.(*pb.WatchRequest)
 	clientCancels := q.GetCancelRequest() != nil && q.GetCancelRequest().WatchId == r.WatchId
@@ -240,6 +245,8 @@ func (c *etcdWatcher) receive(s *etcdWatchStream, r *pb.WatchResponse) (wrong st
 			wrong = w.CheckCompacted(r.CompactRevision)
 		case r.Canceled && !clientCancels && (r.CancelReason == "" || !s.denied):
 			wrong = fmt.Sprintf("the watch is canceled without a cause: %q", r.CancelReason)
+		case r.Canceled && r.CancelReason != "":
+			s.endedWatch = s.sender.IsClientv3
 		case !r.Canceled:
 			wrong = w.Check(r.Header.Revision, events)
 			w.resume.StartRevision, w.progressDue = w.Next, never

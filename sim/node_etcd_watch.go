@@ -7,6 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // etcdHubWatcher is a handler's watcher in the node's hub. It implements etcd.Watcher as packages
@@ -79,8 +80,21 @@ func (h *etcdHubWatcher) Next() (*watch.Batch, error) {
 	case len(b.Changes) == 0 && b.Revision < h.from: // a watch that starts in the future
 		b.Revision = min(b.Revision, s.Machine().Revision())
 		return b, s.Permit(h.ctx, nil) // the client may have lost its access
+	case len(b.Changes) == 0 && h.losesAccess():
+		h.call.denied = true
+		return nil, s.disturb(policy.ReasonPermissionDenied)
 	}
 	return b, nil
+}
+
+// losesAccess draws whether a change of the access list ends a watch of clientv3. It uses a random
+// stream of its own, so that saved plans keep their other draws.
+func (h *etcdHubWatcher) losesAccess() bool {
+	w := h.call.server.p.w
+	if w.healed || h.call.method != "Watch" || !h.call.sender.IsClientv3 {
+		return false
+	}
+	return plan.NewStream(w.plan.Seed, "access", uint64(w.now)+h.id).Hit(w.plan.Etcd.RefusalPPM)
 }
 
 func (h *etcdHubWatcher) Progress() {

@@ -32,6 +32,11 @@ type Watches struct {
 	fragmentBytes knobs.Knob
 	// acknowledged is service.acknowledgedRevision when the newest watcher began.
 	acknowledged uint64
+	// unicastsProgress is set once the node has canceled a watcher of clientv3. A progress request
+	// then gets a response for each watcher, because clientv3 may pass one for all watchers to the
+	// channel that it has just closed, and panic (etcd's issue 21969). etcd cancels a watcher only
+	// on request, and so does not cause that.
+	unicastsProgress bool
 }
 
 // WatchDriver performs the effects that Watches decides on. Its methods must not call Watches.
@@ -300,7 +305,13 @@ func (s *Watches) arriveAtBarrier(w *watcher) {
 		return
 	}
 	s.barrier = nil
-	s.driver.Send(&pb.WatchResponse{Header: s.driver.Header(b.revision), WatchId: noWatcher})
+	ids := []int64{noWatcher}
+	if s.unicastsProgress {
+		ids = slices.Sorted(maps.Keys(s.open))
+	}
+	for _, id := range ids {
+		s.driver.Send(&pb.WatchResponse{Header: s.driver.Header(b.revision), WatchId: id})
+	}
 	for _, ahead := range b.ahead {
 		s.deliver(ahead)
 	}

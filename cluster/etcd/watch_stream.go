@@ -232,6 +232,7 @@ func (w *watchStream) forwardBatches(id int64, one *subscription) {
 			case reasonOf(err) == outcome.ReasonCompacted:
 				w.watches.Compacted(id)
 			default:
+				w.watches.unicastsProgress = w.caller.IsClientv3
 				w.watches.Cancel(id, Error(err).Error())
 			}
 		})

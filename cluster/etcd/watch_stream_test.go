@@ -9,7 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/metadata"
 
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
@@ -21,13 +23,16 @@ type scriptedWatches struct {
 	storeNode
 	grpc.ServerStream
 	t         *testing.T
+	ctx       context.Context
 	requests  chan *pb.WatchRequest
 	responses chan string
 	batches   map[string]chan *watch.Batch // by key
 }
 
-func newScriptedWatches(t *testing.T) *scriptedWatches {
+// newScriptedWatches opens a stream. md has the keys and values of its metadata.
+func newScriptedWatches(t *testing.T, md ...string) *scriptedWatches {
 	s := &scriptedWatches{storeNode: newStoreNode(t), t: t, requests: make(chan *pb.WatchRequest),
+		ctx:       metadata.NewIncomingContext(t.Context(), metadata.Pairs(md...)),
 		responses: make(chan string, 16), batches: map[string]chan *watch.Batch{
 			"a": make(chan *watch.Batch), "b": make(chan *watch.Batch),
 		}}
@@ -38,7 +43,7 @@ func newScriptedWatches(t *testing.T) *scriptedWatches {
 	return s
 }
 
-func (s *scriptedWatches) Context() context.Context         { return s.t.Context() }
+func (s *scriptedWatches) Context() context.Context         { return s.ctx }
 func (s *scriptedWatches) Admit(context.Context, any) error { return nil }
 func (s *scriptedWatches) Linearize(context.Context) error  { return nil }
 func (s *scriptedWatches) Draining() <-chan struct{}        { return nil }
@@ -82,6 +87,9 @@ func (s *scriptedWatches) Send(r *pb.WatchResponse) error {
 	if r.CompactRevision != 0 {
 		text += fmt.Sprint(" compacted ", r.CompactRevision)
 	}
+	if r.CancelReason != "" {
+		text += " canceled"
+	}
 	if r.Fragment {
 		text += " ..."
 	}
@@ -99,7 +107,10 @@ func (scriptedWatcher) Close()    {}
 
 func (w scriptedWatcher) Next() (*watch.Batch, error) {
 	select {
-	case b := <-w.batches:
+	case b, open := <-w.batches:
+		if !open {
+			return nil, rpctypes.ErrGRPCPermissionDenied
+		}
 		return b, nil
 	case <-w.ctx.Done():
 		return nil, w.ctx.Err()
@@ -222,4 +233,30 @@ func TestAStreamEndsIfADeferredRevisionCannotBeSent(t *testing.T) {
 	w.ctx, w.fail = context.WithCancelCause(t.Context())
 	require.NoError(t, w.sendDeferred(&watcher{request: &pb.WatchCreateRequest{Key: []byte("k")}, splitRevision: 1}))
 	require.ErrorIs(t, context.Cause(w.ctx), io.ErrClosedPipe)
+}
+
+func TestProgressAfterAWatcherHasLostItsPermission(t *testing.T) {
+	for name, test := range map[string]struct {
+		md       []string
+		progress string
+	}{
+		"clientv3 gets it for each watcher":    {[]string{rpctypes.MetadataClientAPIVersionKey, "3.7"}, "1 at 10:"},
+		"other clients get it for all of them": {nil, "-1 at 10:"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				s := newScriptedWatches(t, test.md...)
+				s.create("a", 10, &pb.WatchCreateRequest{})
+				s.create("b", 10, &pb.WatchCreateRequest{})
+				s.requestProgress()
+				s.give("b", 10)
+				close(s.batches["a"])
+				synctest.Wait()
+				s.expect("0 at 10: created", "1 at 10: created", "0 at 10: canceled", test.progress)
+				s.requestProgress()
+				s.give("b", 10)
+				s.expect(test.progress)
+			})
+		})
+	}
 }
