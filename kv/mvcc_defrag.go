@@ -51,10 +51,9 @@ const (
 	defragStepBytes   = 4 << 10 // copying this much counts as a further step
 
 	// A full pass has one round for each defragRoundBytes of the store, up to defragRoundsMax. The
-	// address space is assigned to the rounds in stripes, which are much larger than a span.
-	defragRoundBytes  = 8 << 20
-	defragRoundsMax   = 16
-	defragStripeBytes = 1 << 20
+	// address space is assigned to the rounds in stripes; see version.stripe.
+	defragRoundBytes = 8 << 20
+	defragRoundsMax  = 16
 	// Blocks are in key order, so repacking needs room only for its copies of the history.
 	repackRoundsMax = 4
 
@@ -174,8 +173,7 @@ func (s *store) defragment(steps, written int) (more bool) {
 
 // mustMove reports whether the current round copies v.
 func (d *defragmenter) mustMove(v *version) bool {
-	stripe := v.address() / defragStripeBytes
-	if int(stripe%uintptr(d.rounds)) != d.round || !v.packable() {
+	if int(v.stripe()%uint64(d.rounds)) != d.round || !v.packable() {
 		return false
 	}
 	return v.packed() || d.full && v.modRevision <= d.packedRevision

@@ -143,8 +143,6 @@ func (v *version) owner() *version {
 	return v
 }
 
-func (v *version) address() uintptr { return uintptr(unsafe.Pointer(v)) }
-
 // hasValue reports whether value is the same memory as the version's value, not merely equal.
 func (v *version) hasValue(value []byte) bool {
 	return len(value) == v.valueBytes() && (len(value) == 0 || &value[0] == &v.value()[0])

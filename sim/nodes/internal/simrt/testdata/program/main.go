@@ -30,6 +30,7 @@ import (
 var scenarios = map[string]func(){
 	"mixed": mixed, "freeze": freeze, "deadlock": deadlock, "livelock": livelock, "input": input, "race": race,
 	"spin": spin, "livelockOnChannel": livelockOnChannel, "steps": steps, "delays": delays,
+	"defragment": defragment,
 }
 
 var (
