@@ -98,7 +98,7 @@ func (c *contradictionChecker) checkStep(p *process, commit uint64, events []clu
 	for i := range events {
 		if m := events[i].Message; m.GetType() == raftpb.MsgApp {
 			l := w.process(m.GetFrom())
-			if at := l.fork + p.fork; l.fork != p.fork && commit < at && at <= p.node.Marks().Last {
+			if at := l.fork + p.fork; min(l.fork, p.fork) == 0 && commit < at && at <= p.node.Marks().Last {
 				p.mistakenAt = at
 			}
 		}
