@@ -62,6 +62,8 @@
 //     revision.
 //   - Progress notifications come every 5 to 10 s, and a progress request is answered once all
 //     watches of the stream have caught up. It gets no answer while the node installs a snapshot.
+//   - A watch is canceled if its client loses permission. From then on, a progress request of
+//     clientv3 on that stream gets a response for each watch, instead of one for all.
 //   - A stream ends if the node begins to load a snapshot while it sends a revision in parts.
 //   - A response has about 1 MiB, or one larger revision. A stream that is not read is ended.
 //   - A compacted watch is removed at once, so a request to cancel it gets no response.

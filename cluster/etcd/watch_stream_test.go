@@ -34,7 +34,7 @@ func newScriptedWatches(t *testing.T, md ...string) *scriptedWatches {
 	s := &scriptedWatches{storeNode: newStoreNode(t), t: t, requests: make(chan *pb.WatchRequest),
 		ctx:       metadata.NewIncomingContext(t.Context(), metadata.Pairs(md...)),
 		responses: make(chan string, 16), batches: map[string]chan *watch.Batch{
-			"a": make(chan *watch.Batch), "b": make(chan *watch.Batch),
+			"a": make(chan *watch.Batch), "b": make(chan *watch.Batch), "c": make(chan *watch.Batch),
 		}}
 	for range 9 {
 		s.apply(kv.Command{Kind: kv.Put, Key: []byte("k")})
@@ -238,24 +238,30 @@ func TestAStreamEndsIfADeferredRevisionCannotBeSent(t *testing.T) {
 func TestProgressAfterAWatcherHasLostItsPermission(t *testing.T) {
 	for name, test := range map[string]struct {
 		md       []string
-		progress string
+		progress []string
 	}{
-		"clientv3 gets it for each watcher":    {[]string{rpctypes.MetadataClientAPIVersionKey, "3.7"}, "1 at 10:"},
-		"other clients get it for all of them": {nil, "-1 at 10:"},
+		"clientv3 gets it for each watcher": {
+			[]string{rpctypes.MetadataClientAPIVersionKey, "3.7"}, []string{"1 at 10:", "2 at 10:"},
+		},
+		"other clients get it for all of them": {nil, []string{"-1 at 10:"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := newScriptedWatches(t, test.md...)
 				s.create("a", 10, &pb.WatchCreateRequest{})
 				s.create("b", 10, &pb.WatchCreateRequest{})
+				s.create("c", 10, &pb.WatchCreateRequest{})
+				s.expect("0 at 10: created", "1 at 10: created", "2 at 10: created")
 				s.requestProgress()
 				s.give("b", 10)
+				s.give("c", 10)
 				close(s.batches["a"])
 				synctest.Wait()
-				s.expect("0 at 10: created", "1 at 10: created", "0 at 10: canceled", test.progress)
+				s.expect(append([]string{"0 at 10: canceled"}, test.progress...)...)
 				s.requestProgress()
 				s.give("b", 10)
-				s.expect(test.progress)
+				s.give("c", 10)
+				s.expect(test.progress...)
 			})
 		})
 	}
