@@ -49,6 +49,8 @@ type evidence struct {
 type peerEvidence struct {
 	crosscheck.Peer
 	heardAt uint64 // the tick of the peer's last message
+	// knowsDirectory is set once a handshake of the peer has named this node's data directory.
+	knowsDirectory bool
 }
 
 func (e *evidence) find(id uint64) *peerEvidence {
@@ -168,6 +170,7 @@ func (n *Node) onReport(from uint64, r *crosscheck.Report) {
 		return
 	}
 	p := n.evidence.peer(from)
+	p.knowsDirectory = p.knowsDirectory || r.KnowsRecipient
 	if _, member := n.members.Find(from); member { // the handshake has then checked its instance
 		p.Progress, p.Outdated = p.Merge(r.Own), false
 	}

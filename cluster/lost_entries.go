@@ -44,17 +44,19 @@ func (e *LostEntriesError) Error() string {
 // to a follower that is merely behind.
 //
 // There are two exceptions. First, a node without a membership is joining with an empty directory.
-// The heartbeat is then meant for an earlier instance with the same id, which is being removed:
-// peers that still know that instance refuse the new one, but peers that have just removed it do
-// not. Second, a later leader may have sent the entries again. While they are being written the
-// heartbeat is dropped, and afterwards clampCommit handles it.
+// If the leader does not know that directory, the heartbeat is meant for an earlier instance with
+// the same id, which is being removed: peers that still know that instance refuse the new one, but
+// peers that have just removed it do not. Second, a later leader may have sent the entries again.
+// While they are being written the heartbeat is dropped, and afterwards clampCommit handles it.
 //
 // The commit index is written to the log before the node stops. Recovery rejects a log that ends
 // before its commit index, in every version of the format, so a supervisor that restarts the node
 // cannot make it vote again.
-func (n *Node) onCommitBeyondLog(commit uint64) {
+func (n *Node) onCommitBeyondLog(leader, commit uint64) {
 	n.drainReady() // raft may have accepted entries earlier in this Step
-	if len(n.members.Members) == 0 || n.lostEntries != nil || commit <= n.lastAppended() {
+	p := n.evidence.find(leader)
+	isForEarlierInstance := len(n.members.Members) == 0 && (p == nil || !p.knowsDirectory)
+	if isForEarlierInstance || n.lostEntries != nil || commit <= n.lastAppended() {
 		return
 	}
 	n.stopForLostEntries(&LostEntriesError{Node: n.config.ID, Last: n.log.lastDurable, Acknowledged: commit}, commit)

@@ -1,10 +1,13 @@
 package cluster
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
+
+	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 	"google.golang.org/protobuf/proto"
 )
 
@@ -194,4 +197,20 @@ func TestANodeContinuesWhileItsLostEntriesAreRestored(t *testing.T) {
 	require.Len(t, effects.Appends, 1)
 	require.False(t, effects.Appends[0].Lost)
 	require.Len(t, effects.Appends[0].Entries, 1)
+}
+
+func TestANodeWithoutMembersStopsIfItsLeaderKnowsItsDirectory(t *testing.T) {
+	for _, known := range []bool{false, true} {
+		s := newScenario(t, 1, nil)
+		s.nodes[2] = &testNode{config: testConfig(2), disk: disk{files: map[SnapshotMark][][]byte{}}}
+		s.start(2)
+		s.step(2, Event{Kind: EventMemberReport, Peer: 1, Report: &crosscheck.Report{KnowsRecipient: known}})
+		s.step(2, Event{Kind: EventReceive, Message: &raftpb.Message{
+			Type: raftpb.MsgHeartbeat.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: new(uint64(2)),
+			Commit: new(uint64(9)),
+		}})
+		s.persistFirst(2, len(s.nodes[2].appends))
+		_, stopped := errors.AsType[*LostEntriesError](s.nodes[2].node.failed)
+		require.Equal(t, known, stopped)
+	}
 }

@@ -405,7 +405,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 			n.onHeartbeat(m)
 			m = n.clampCommit(m)
 		} else {
-			n.onCommitBeyondLog(m.GetCommit())
+			n.onCommitBeyondLog(m.GetFrom(), m.GetCommit())
 		}
 	case raftpb.MsgApp:
 		take = n.admitAppend(m)

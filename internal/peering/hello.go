@@ -166,7 +166,9 @@ func (h *Hello) Reports() [2]cluster.Event {
 func (h *Hello) MemberEvents() []cluster.Event {
 	events := new(h.Reports())[:]
 	if h.Report != nil && !h.Report.Outdated {
-		events = append(events, cluster.Event{Kind: cluster.EventMemberReport, Peer: h.Node, Report: h.Report})
+		r := *h.Report
+		r.KnowsRecipient = h.TargetInstance != cluster.Instance{} // another instance is refused
+		events = append(events, cluster.Event{Kind: cluster.EventMemberReport, Peer: h.Node, Report: &r})
 	}
 	return events
 }

@@ -24,6 +24,9 @@ type Report struct {
 	// Outdated says that the sender has stopped, because its directory is outdated.
 	Outdated bool
 	Samples  Samples
+	// KnowsRecipient says that the handshake has named the recipient's data directory. The
+	// recipient sets it; it is not encoded.
+	KnowsRecipient bool
 }
 
 // Record is what a node saves: its own evidence, and what its peers have reported.
