@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -107,10 +108,9 @@ var (
 	wrongRefusal = regexp.MustCompile(`other-cluster|another cluster|permission.denied`)
 	// redirect matches the refusal of a follower that leaves the request to the leader.
 	redirect = regexp.MustCompile(`not leader|status 307`)
-	// limitReached matches the errors that small limits cause. etcd's health probes give only the
-	// title of a refusal.
-	limitReached = regexp.MustCompile(`(?i)too many|overloaded|session-expired|` +
-		outcome.ReasonOverloaded.Definition().Title)
+	// limitReached matches the errors that small limits cause. etcd's texts say "too many".
+	limitReached = regexp.MustCompile(`(?i)too many|` +
+		reasonPattern(outcome.ReasonOverloaded, outcome.ReasonWatchersFull, outcome.ReasonSessionExpired))
 	// etcdUnknown matches etcd's unknown outcome. A write gets it if the node must read the
 	// previous values afterwards, and a limit refuses that read.
 	etcdUnknown = regexp.MustCompile(`etcdserver: request timed out`)
@@ -119,6 +119,16 @@ var (
 	connectionClosed = regexp.MustCompile(`EOF|connection reset|broken pipe|closed idle connection|GOAWAY|` +
 		`use of closed network connection`)
 )
+
+// reasonPattern returns a regular expression for the reasons. Each API separates the words of a
+// name in its own way, and some errors, such as those of health probes, have only the title.
+func reasonPattern(reasons ...outcome.Reason) string {
+	var forms []string
+	for _, r := range reasons {
+		forms = append(forms, strings.ReplaceAll(r.String(), " ", "[ _-]"), regexp.QuoteMeta(r.Definition().Title))
+	}
+	return strings.Join(forms, "|")
+}
 
 // checkError records a violation if an error, which may be nil, shows more than a fault can cause.
 // In the strict phase only the settings can cause one.

@@ -16,6 +16,7 @@ import (
 func TestAnErrorNeedsACause(t *testing.T) {
 	redirected, limited := errors.New("status 307"), errors.New("etcdserver: too many requests")
 	unknown := errors.New("etcdserver: request timed out")
+	watchers := errors.New(`{"type":"api.md#watchers-full","status":429}`)
 	probe := errors.New("status 503: [-]linearizable_read failed: A queue of this node is full")
 	for _, test := range []struct {
 		name                string
@@ -31,6 +32,8 @@ func TestAnErrorNeedsACause(t *testing.T) {
 		{name: "a redirect that is configured", strict: true, writes: "redirect", err: redirected},
 		{name: "a redirect that is not", strict: true, writes: "forward", err: redirected, fails: true},
 		{name: "a small limit", strict: true, smallLimits: true, err: limited},
+		{name: "a small limit on watchers", strict: true, smallLimits: true, err: watchers},
+		{name: "the default limit on watchers", strict: true, err: watchers, fails: true},
 		{name: "a small limit on a health probe", strict: true, smallLimits: true, err: probe},
 		{name: "a default limit on a health probe", strict: true, err: probe, fails: true},
 		{name: "the end of an idle connection", strict: true, smallLimits: true, err: net.ErrClosed},
