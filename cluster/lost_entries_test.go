@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
-	"google.golang.org/protobuf/proto"
 )
 
 // loseLastEntry restarts a node without the last entry that its disk held.
@@ -205,6 +205,9 @@ func TestANodeWithoutMembersStopsIfItsLeaderKnowsItsDirectory(t *testing.T) {
 		s.nodes[2] = &testNode{config: testConfig(2), disk: disk{files: map[SnapshotMark][][]byte{}}}
 		s.start(2)
 		s.step(2, Event{Kind: EventMemberReport, Peer: 1, Report: &crosscheck.Report{KnowsRecipient: known}})
+		// Neither a later report of the leader nor the handshake of another peer changes that.
+		s.step(2, Event{Kind: EventMemberReport, Peer: 1, Report: &crosscheck.Report{}})
+		s.step(2, Event{Kind: EventMemberReport, Peer: 3, Report: &crosscheck.Report{KnowsRecipient: true}})
 		s.step(2, Event{Kind: EventReceive, Message: &raftpb.Message{
 			Type: raftpb.MsgHeartbeat.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: new(uint64(2)),
 			Commit: new(uint64(9)),

@@ -167,7 +167,7 @@ func (h *Hello) MemberEvents() []cluster.Event {
 	events := new(h.Reports())[:]
 	if h.Report != nil && !h.Report.Outdated {
 		r := *h.Report
-		r.KnowsRecipient = h.TargetInstance != cluster.Instance{} // another instance is refused
+		r.KnowsRecipient = h.TargetInstance != cluster.Instance{} // checkHello refuses a wrong one
 		events = append(events, cluster.Event{Kind: cluster.EventMemberReport, Peer: h.Node, Report: &r})
 	}
 	return events

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 )
 
 func TestAnotherVersionIsRefused(t *testing.T) {
@@ -84,5 +85,13 @@ func TestATruncatedHelloIsAProtocolError(t *testing.T) {
 	for size := range len(cluster.Instance{}) { // the Hello of every release is longer
 		_, err := decodeHello(encoded[:size])
 		require.ErrorAs(t, err, new(*ProtocolError), "%d bytes", size)
+	}
+}
+
+func TestAReportSaysWhetherItsSenderKnowsTheDirectory(t *testing.T) {
+	for instance, known := range map[cluster.Instance]bool{{}: false, {1}: true} {
+		h := Hello{Node: 1, Target: 2, TargetInstance: instance, Report: &crosscheck.Report{}}
+		events := h.MemberEvents()
+		require.Equal(t, known, events[len(events)-1].Report.KnowsRecipient)
 	}
 }
