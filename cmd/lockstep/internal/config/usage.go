@@ -171,7 +171,8 @@ var settingDocs = map[string]Doc{
 			"files is low; a further connection replaces an unused one, or is closed at once; 0 means one for " +
 			"each MiB of memory-limit, at most 8,192", ""},
 	"server.streams-max": {
-		"most concurrent calls and streams on one gRPC connection; etcd's port allows 16 times as many", ""},
+		"most concurrent calls and streams on one gRPC connection; etcd's port allows 16 times as many; " +
+			"a Go client whose watches reach it can make no other call to that node", ""},
 	"server.watchers-max": {
 		"most watches that this node serves at a time, or fewer if they fill a twelfth of memory-limit; " +
 			"further ones are refused", ""},

@@ -23,6 +23,9 @@ type lock struct {
 	moved    atomic.Int64  // when a client last got the lock, released it or gave up waiting
 	holders  atomic.Int64  // the clients that have got it, and not released it
 	observed atomic.Value  // the leader's value, if it has an observer
+	// goWaiters counts the calls of the Go client that wait. Each has a watch, and a client whose
+	// watches reach server.streams-max can make no other call.
+	goWaiters atomic.Int64
 }
 
 func (c *Clients) newLock(pauseMax time.Duration) *lock {
@@ -123,8 +126,10 @@ func (l *lock) acquire(p *program, etcd *clientv3.Client) (*holder, error) {
 	c.operations.Add(1)
 	var h *holder
 	var err error
-	if rand.N(3) == 0 {
+	if rand.N(3) == 0 && l.goWaiters.Load() < int64(c.Config.Server.StreamsMax/2) {
+		l.goWaiters.Add(1)
 		h, err = p.lockWithGo(ctx, l.name, ttl)
+		l.goWaiters.Add(-1)
 	} else {
 		h, err = lockWithEtcd(ctx, etcd, pick(p.etcd, p.gateway).conn(0), l.name, ttl)
 	}
