@@ -35,7 +35,9 @@ type logCache struct {
 	// canSendSnapshot.
 	snapshot          SnapshotMark
 	snapshotConfState *raftpb.ConfState
-	confIndex         uint64 // index of the last applied membership change
+	// confIndex is the index of the last applied membership change, or of a later snapshot that was
+	// loaded, which may contain one.
+	confIndex uint64
 	// snapshotWanted is set when raft found no usable snapshot to send, or the driver asked for a
 	// newer one.
 	snapshotWanted bool

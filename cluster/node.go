@@ -93,7 +93,7 @@ func New(c Config, r Recovered) (*Node, error) {
 		return nil, fmt.Errorf("cluster: recovered configuration %v is not that of the %d recovered members",
 			log.confState, len(r.Membership.Members))
 	}
-	log.snapshot = saved
+	log.snapshot, log.confIndex = saved, saved.Index
 	n := &Node{config: c, log: log, machine: r.Machine, members: r.Membership.clone(), conf: log.confState}
 	n.knobs = c.Machine.Knobs.Value()
 	n.term, n.vote, n.commit = log.hardState.Term, log.hardState.Vote, log.hardState.Commit

@@ -118,6 +118,26 @@ func TestAFounderThatIsDownDoesNotDelayTheSwitch(t *testing.T) {
 	}
 }
 
+func TestAMemberInASnapshotIsNotTakenForAFounder(t *testing.T) {
+	machine, err := kv.New(kv.Options{})
+	require.NoError(t, err)
+	snapshot := SnapshotMark{Index: 2, Term: 1}
+	for index := range snapshot.Index {
+		_, _, err = machine.Apply(index+1, nil, nil)
+		require.NoError(t, err)
+	}
+	members, conf := Founding(testMembers(2))
+	config := testConfig(1)
+	config.FoundingVersion, config.FoundersVersion = 4, 4
+	node, err := New(config, Recovered{
+		Machine: machine, Membership: members, ConfState: conf, Snapshot: snapshot, HardState: HardState{Term: 1},
+	})
+	require.NoError(t, err)
+	require.False(t, node.isFounding())
+	node.Step(Event{Kind: EventMemberVersion, Peer: 2, Index: 4})
+	require.True(t, node.isFounding())
+}
+
 func TestAnUpgradedClusterSwitchesOnlyAsFarAsNeeded(t *testing.T) {
 	node := soloNode(t)
 	node.config.Limits = kv.FoundingLimits()
