@@ -111,8 +111,8 @@ func (n *Node) isFounding() bool {
 	}
 	// A leader that has restarted since the cluster formed may not know the version of a founding
 	// node that is down. As long as no key was written, it assumes Config.FoundersVersion for such
-	// a node, so that the upgrade still comes before the first write. After a change of members, the
-	// node may not be a founder.
+	// a node, so that the upgrade still comes before the first write. After a change of members,
+	// the node may not be a founder.
 	membersUnchanged := n.log.confIndex <= FoundingIndex
 	known := n.config.FoundersVersion >= version && n.machine.Revision() == 0 && membersUnchanged
 	return !slices.ContainsFunc(n.outdatedMembers(version), func(id uint64) bool {

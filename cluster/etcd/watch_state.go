@@ -34,8 +34,8 @@ type Watches struct {
 	acknowledged uint64
 	// unicastsProgress is set once the node has canceled a watcher of clientv3. A progress request
 	// then gets a response for each watcher. clientv3 may send a common response to the channel
-	// that it has just closed, and panic (etcd's issue 21969). That is much rarer after the client's
-	// own cancellation, which is the only kind that etcd has.
+	// that it has just closed, and panic (etcd's issue 21969). That is much rarer after the
+	// client's own cancellation, which is the only kind that etcd has.
 	unicastsProgress bool
 }
 
