@@ -149,6 +149,13 @@ func (c *promptnessChecker) allowRetryPause() {
 	c.allow(pause, c.w.now+pause)
 }
 
+// allowResend allows for a message of the leader that has had no effect, for example because its
+// recipient had not started yet. The leader may send it again only at its next heartbeat.
+func (c *promptnessChecker) allowResend() {
+	wait := c.heartbeat + 2*c.round
+	c.allow(wait, c.w.now+wait)
+}
+
 func (c *promptnessChecker) sumIncarnations() (sum uint64) {
 	for _, p := range c.w.processes {
 		sum += p.incarnation
@@ -295,9 +302,7 @@ func (c *promptnessChecker) noteDisturbances(p *process, events []cluster.Event,
 		case m.GetType() == raftpb.MsgSnap && c.calm:
 			c.calm = false // the follower no longer keeps up, because the plan keeps few entries
 		case m.GetType() == raftpb.MsgAppResp && m.GetReject():
-			// An append has overtaken another. The leader may send again only at its next
-			// heartbeat.
-			c.allow(c.heartbeat+2*c.round, c.w.now+c.heartbeat+2*c.round)
+			c.allowResend() // an append has overtaken another
 		}
 	}
 	r := e.Role

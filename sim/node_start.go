@@ -181,6 +181,7 @@ func (p *process) startNode() {
 	p.epoch, p.heard, p.warned = epoch, p.saved, false
 	delete(p.w.operator.done, p.id)
 	p.w.contradictions.checkStart(p)
+	p.w.promptness.allowResend()
 	p.w.checks.checkRecovery(p, &recovered)
 	p.w.founding.checkTakesPart(p)
 	p.checkStateReadable(recovered.Machine)
