@@ -302,8 +302,8 @@ server:
   # Default: 0. Values: 0..1,048,576.
   connections-max: 0
 
-  # Most concurrent calls and streams on one gRPC connection; etcd's port allows 16 times as many; a
-  # Go client whose watches reach it can make no other call to that node.
+  # Most concurrent calls and streams on one gRPC connection; etcd's port allows 16 times as many;
+  # if the watches of Lockstep's Go client fill a connection, its other calls to that node block.
   # Default: 1024. Values: 1..1,048,576.
   streams-max: 1024
 

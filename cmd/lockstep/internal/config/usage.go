@@ -172,7 +172,7 @@ var settingDocs = map[string]Doc{
 			"each MiB of memory-limit, at most 8,192", ""},
 	"server.streams-max": {
 		"most concurrent calls and streams on one gRPC connection; etcd's port allows 16 times as many; " +
-			"a Go client whose watches reach it can make no other call to that node", ""},
+			"if the watches of Lockstep's Go client fill a connection, its other calls to that node block", ""},
 	"server.watchers-max": {
 		"most watches that this node serves at a time, or fewer if they fill a twelfth of memory-limit; " +
 			"further ones are refused", ""},
