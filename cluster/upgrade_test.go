@@ -134,6 +134,8 @@ func TestAMemberInASnapshotIsNotTakenForAFounder(t *testing.T) {
 	})
 	require.NoError(t, err)
 	require.False(t, node.isFounding())
+	node.Step(Event{Kind: EventSnapshotUnreadable, Index: snapshot.Index})
+	require.False(t, node.isFounding(), "the members still came from that snapshot")
 	node.Step(Event{Kind: EventMemberVersion, Peer: 2, Index: 4})
 	require.True(t, node.isFounding())
 }
