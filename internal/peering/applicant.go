@@ -22,8 +22,8 @@ const InquiryIntervalNanos = 500_000_000
 const reportRoundsMax = 10
 
 // silentRoundsMax is for how many rounds an Applicant that needs a request waits to be dialled.
-// That matters if its configured peers are all gone, and before the switch to ReplacementVersion,
-// for which the leader must know of every lost member's applicant.
+// That matters if its configured peers are all gone or out of date, and before the switch to
+// ReplacementVersion, for which the leader must know of every lost member's applicant.
 const silentRoundsMax = 4
 
 // electionRoundsMax is for how many rounds an Applicant expects that restarted members still elect
@@ -224,9 +224,7 @@ func (a *Applicant) EndRound() error {
 	case a.restored && a.waits && a.round > silentRoundsMax && !slices.ContainsFunc(a.reports, a.isOldFounder):
 		return fmt.Errorf("no founding node runs the old cluster any more, so %w", ErrTryAgain)
 	case a.waits || a.isReported(TargetLost):
-	case a.round > silentRoundsMax || slices.ContainsFunc(a.reports, func(r peerReport) bool {
-		return r.state == TargetMember && r.versions.Oldest >= cluster.ReplacementVersion
-	}):
+	case a.round > silentRoundsMax:
 		return ErrNotRequested
 	}
 	return nil

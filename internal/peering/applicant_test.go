@@ -101,6 +101,17 @@ func TestTheVerdictOfAnApplicantWithoutTheSetting(t *testing.T) {
 	}
 }
 
+// The member that knows of no request may be cut off from the leader, or removed.
+func TestAnApplicantWaitsForTheLeaderDespiteAnOutdatedMember(t *testing.T) {
+	a := newApplicant(CauseDamaged, false)
+	for range silentRoundsMax {
+		_, _, _ = shakeHands(t, a, newMember(t, nil, third), 1)
+		require.NoError(t, a.EndRound())
+	}
+	_, _, _ = shakeHands(t, a, newMember(t, nil, lostThird), 1)
+	require.NoError(t, a.EndRound())
+}
+
 func TestARequestIsForgottenIfNoPeerRepeatsIt(t *testing.T) {
 	a := newApplicant(CauseDamaged, false)
 	_, _, _ = shakeHands(t, a, newMember(t, nil, lostThird), 1)

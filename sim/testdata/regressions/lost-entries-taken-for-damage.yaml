@@ -1,15 +1,14 @@
 # With the bug lost-entries-taken-for-damage of sim/bugs (an intact directory that lacks acknowledged entries counts as damaged)
 # this run fails the check "replacement".
 version: 1
-seed: 197
+seed: 3
 profile: standard
-nodes: 1
-spares: 1
-safety: 2.037707s
+nodes: 3
+safety: 3.123s
 liveness: 60s
 node:
   tick: 100ms
-  election_ticks: 5
+  election_ticks: 3
   heartbeat_ticks: 1
   request_ticks: 50
   snapshot_entries: 1000
@@ -25,12 +24,11 @@ disk:
 clients:
   count: 1
   pipeline: 1
-  sessions: true
+  sessions: false
   attempt: 2s
   deadline: 3s
-  holders: 1
 replacement: manual
 faults:
-  - {at: 1.8s, do: rot, node: "2", part: end}
+  - {at: 545ms, do: rot, node: "2", part: end}
 operations:
-  - {at: 0s, client: 1, do: add, node: 2, number: 1}
+  - {at: 100ms, client: 1, do: put, key: k1, number: 1}
