@@ -69,12 +69,16 @@ type backoff struct {
 type application struct {
 	Applicant
 	reachedAt int64 // clock.now of the last EventApplicant
+	// knowsRequest is set if the member was being replaced at reachedAt. An applicant that was only
+	// reached before an operator's request may have exited since.
+	knowsRequest bool
 }
 
 // onApplicant records an applicant. It supersedes an earlier one with the same number.
 func (n *Node) onApplicant(a *Applicant) {
 	number := NodeNumber(a.ID)
-	if _, member := n.members.FindNode(number); !member || !n.isLeader() {
+	member, found := n.members.FindNode(number)
+	if !found || !n.isLeader() {
 		return
 	}
 	known := n.findApplication(number)
@@ -83,7 +87,7 @@ func (n *Node) onApplicant(a *Applicant) {
 		r.applicants = append(r.applicants, application{})
 		known = &r.applicants[len(r.applicants)-1]
 	}
-	known.Applicant, known.reachedAt = *a, n.clock.now
+	*known = application{Applicant: *a, reachedAt: n.clock.now, knowsRequest: member.IsBeingReplaced()}
 }
 
 func (n *Node) findApplication(number uint64) *application {
@@ -184,7 +188,8 @@ func (n *Node) nextStepOfApplicants() (MemberChange, bool) {
 		wait := wait << min(max(b.successors-successorsFree, 0), backoffDoublingsMax)
 		// Only an operator may give up a diverged member, whatever has happened to it since.
 		automatic := a.Automatic && !n.evidence.hasDiverged(member.ID)
-		if !found || !automatic && !member.IsBeingReplaced() || n.silentTicks(member.ID) < wait {
+		requested := member.IsBeingReplaced() && a.knowsRequest
+		if !found || (!automatic && !requested) || n.silentTicks(member.ID) < wait {
 			continue
 		}
 		if earlier, added := n.members.FindSuccessor(member.ID); added {

@@ -184,6 +184,22 @@ func TestAnApplicantThatIsNotAutomaticNeedsARequest(t *testing.T) {
 	require.Equal(t, []uint64{1, 2, 3, second}, s.memberIDs(), "the request outlasts the first successor")
 }
 
+// Without a request, an applicant exits, and its supervisor starts another one. That one would have
+// to wait until the leader has given up on the first.
+func TestAnApplicantThatExitedBeforeTheRequestIsNotAdded(t *testing.T) {
+	s := newReplacementScenario(t, 3, ReplacementVersion)
+	s.apply(3, 9, false)
+	s.run(3 * silenceElections)
+	delete(s.applicants, 3)
+	require.Equal(t, Done, s.request(Replace, 3).Outcome)
+	s.run(1)
+	require.Equal(t, []uint64{1, 2, 3}, s.memberIDs())
+
+	second := s.apply(3, 10, false)
+	s.run(1)
+	require.Equal(t, []uint64{1, 2, 3, second}, s.memberIDs())
+}
+
 func TestApplicantsInACrashLoopAreAddedEverMoreSlowly(t *testing.T) {
 	s := newReplacementScenario(t, 3, ReplacementVersion)
 	for instance := range byte(100) {
