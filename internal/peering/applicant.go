@@ -224,10 +224,23 @@ func (a *Applicant) EndRound() error {
 	case a.restored && a.waits && a.round > silentRoundsMax && !slices.ContainsFunc(a.reports, a.isOldFounder):
 		return fmt.Errorf("no founding node runs the old cluster any more, so %w", ErrTryAgain)
 	case a.waits || a.isReported(TargetLost):
-	case a.round > silentRoundsMax:
+	case a.round > silentRoundsMax || a.isDenied():
 		return ErrNotRequested
 	}
 	return nil
+}
+
+// isDenied reports whether two members know of no request, so that the node need not wait to be
+// dialled. One is not enough: it may have been removed without learning that, and would end every
+// application. If fewer than two answer, no replacement is possible or the peers are out of date.
+func (a *Applicant) isDenied() bool {
+	denials := 0
+	for _, r := range a.reports {
+		if r.state == TargetMember && r.versions.Oldest >= cluster.ReplacementVersion {
+			denials++
+		}
+	}
+	return denials >= 2
 }
 
 // isOldFounder reports whether a peer with which a restored node must found its cluster still has a
@@ -321,6 +334,8 @@ func (a *Applicant) Waiting() string {
 	case !requested && len(members) == 1 && len(a.config.Peers) == 2 && len(a.Peers()) == 1:
 		return fmt.Sprintf("only %s answers, and one of two voters is no quorum: %s; if the cluster has more voters, "+
 			"start them and %s", nodeList(members), rescue, command)
+	case !requested && a.cause != CauseOutdated && !a.waits:
+		return "auto-replace is off: if data-dir is right and its volume is mounted, " + command
 	case !requested && !a.isAutomatic():
 		return "this directory may hold the only copy of a write, so only an operator replaces it: " + command
 	case !requested && !mayHaveSwitched && a.round > electionRoundsMax:

@@ -101,15 +101,17 @@ func TestTheVerdictOfAnApplicantWithoutTheSetting(t *testing.T) {
 	}
 }
 
-// The member that knows of no request may be cut off from the leader, or removed.
-func TestAnApplicantWaitsForTheLeaderDespiteAnOutdatedMember(t *testing.T) {
-	a := newApplicant(CauseDamaged, false)
-	for range silentRoundsMax {
-		_, _, _ = shakeHands(t, a, newMember(t, nil, third), 1)
-		require.NoError(t, a.EndRound())
-	}
-	_, _, _ = shakeHands(t, a, newMember(t, nil, lostThird), 1)
+// A node that waited at each start would look alive to its monitoring.
+func TestAnApplicantExitsAtOnceIfTwoMembersKnowOfNoRequest(t *testing.T) {
+	a := newApplicant(CauseAbsent, false)
+	denial := Hello{Node: 1, TargetState: TargetMember}
+	denial.Commands = Versions{Oldest: cluster.ReplacementVersion, Newest: cluster.ReplacementVersion}
+	_ = a.Verify(denial) // an applicant refuses every peer
 	require.NoError(t, a.EndRound())
+	require.Contains(t, a.Waiting(), "auto-replace is off")
+	denial.Node = 2
+	_ = a.Verify(denial)
+	require.Equal(t, ErrNotRequested, a.EndRound())
 }
 
 func TestARequestIsForgottenIfNoPeerRepeatsIt(t *testing.T) {
