@@ -102,9 +102,6 @@ func (h *Host) apply(ctx context.Context) error {
 		}
 		if _, ok := limiter.Admit(time.Now(), fmt.Sprint(stays, subject)); ok && stays {
 			h.log.Warn("waiting to be replaced", "reason", h.waitReason())
-		} else if ok {
-			h.log.Info("the data directory can't be used; this node contacts its peers before it exits",
-				"dir", h.config.DataDir, "cause", a.cause.String())
 		}
 		select {
 		case <-ctx.Done():
