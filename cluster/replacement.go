@@ -69,8 +69,8 @@ type backoff struct {
 type application struct {
 	Applicant
 	reachedAt int64 // clock.now of the last EventApplicant
-	// knowsRequest is set if the member was being replaced at reachedAt. An applicant that was only
-	// reached before an operator's request may have exited since.
+	// knowsRequest is set if the member was being replaced at reachedAt, so that the handshake has
+	// most likely said so. An applicant that was only reached before that may have exited since.
 	knowsRequest bool
 }
 

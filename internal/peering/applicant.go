@@ -22,8 +22,8 @@ const InquiryIntervalNanos = 500_000_000
 const reportRoundsMax = 10
 
 // silentRoundsMax is for how many rounds an Applicant that needs a request waits to be dialled.
-// That matters if its configured peers are all gone or out of date, and before the switch to
-// ReplacementVersion, for which the leader must know of every lost member's applicant.
+// That matters if its configured peers are gone, and before the switch to ReplacementVersion, for
+// which the leader must know of every lost member's applicant. See isDenied for an earlier end.
 const silentRoundsMax = 4
 
 // electionRoundsMax is for how many rounds an Applicant expects that restarted members still elect
@@ -35,7 +35,7 @@ const electionRoundsMax = 10
 const usualRoundsMax = 30
 
 var (
-	// ErrNotRequested ends an application that needs an operator's request, if no member knows one.
+	// ErrNotRequested ends an application that needs an operator's request, if no peer reports one.
 	ErrNotRequested = errors.New("no replacement was requested")
 	// ErrNumberRemoved ends the application of a node that was removed from the cluster.
 	ErrNumberRemoved = errors.New("the node was removed from the cluster")
