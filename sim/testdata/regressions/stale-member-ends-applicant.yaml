@@ -1,5 +1,5 @@
-# All founding nodes are removed, and one of them runs on without knowing it. It told an applicant
-# that no replacement was requested, so the applicant exited before the leader could dial it.
+# All founding nodes are removed, and one of them runs on without knowing it. It reported that
+# no replacement was requested, so the applicant exited before the leader could dial it.
 version: 1
 seed: 205866965
 profile: standard
