@@ -87,8 +87,8 @@ var all = []workload{
 //   - short-timeouts: servers time out after 200 to 700 ms, before their clients do.
 //   - bursts: four clients on each connection send their operations together.
 //   - knobs: internal limits are lowered, so small states run the code for large ones.
-//   - silence, partial-fault, holder-faults: Close checks progress under a further fault; see the
-//     files of these names.
+//   - silence, partial-fault, holder-faults, client-recovery: Close checks progress under a further
+//     fault; see the files of these names.
 //   - client-mtu: like partial-fault, with a wrong MTU that also drops the clients' packets.
 var conditions = []workload{
 	{name: "slow-steps", percent: 40},
@@ -100,6 +100,7 @@ var conditions = []workload{
 	{name: "partial-fault", percent: 40},
 	{name: "holder-faults", percent: 50},
 	{name: "client-mtu", percent: 15},
+	{name: "client-recovery", percent: 100},
 }
 
 // Draw returns the names of random workloads for a cluster with or without TLS and an access list.
@@ -256,6 +257,9 @@ func (c *Clients) Close() []string {
 		c.checkWaitersAreServed()
 	}
 	leave := enter(c.newProcess(false))
+	if c.Has("client-recovery") { // first, while no call of another check can still open a session
+		c.checkClientRecovery(rand.New(rand.NewPCG(c.Seed, 9)))
+	}
 	if c.Has("silence") {
 		c.checkSilence(rand.New(rand.NewPCG(c.Seed, 5)))
 	}

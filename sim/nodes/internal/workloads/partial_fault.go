@@ -294,6 +294,11 @@ func (c *Clients) probe(who string, bound time.Duration, try func(context.Contex
 
 // openGoThrough returns a Go client whose first connection goes to the given node.
 func (c *Clients) openGoThrough(route string, first int) *client.Client {
+	return openGo(c.goConfig(route, first))
+}
+
+// goConfig returns the settings for openGoThrough.
+func (c *Clients) goConfig(route string, first int) client.Config {
 	all := c.addresses(Admin)
 	config := client.Config{TLS: all[0].TLS, Token: all[0].Token}
 	var turn atomic.Int64
@@ -315,6 +320,10 @@ func (c *Clients) openGoThrough(route string, first int) *client.Client {
 		})
 		config.Addresses, config.Resolve = []string{balancer}, func(string) string { return balancer }
 	}
+	return config
+}
+
+func openGo(config client.Config) *client.Client {
 	g, err := client.New(config)
 	if err != nil {
 		panic(err) // only for a malformed address
