@@ -59,13 +59,18 @@ type call struct {
 	// requestKey, if set, deduplicates the write instead of the client's session.
 	requestKey string
 	node       string // address of the last attempt
+	lastFailure
+	cause error // the context's error, if the caller gave up
+}
+
+// lastFailure is what a call's error says about its failed attempts.
+type lastFailure struct {
 	// failedNode is the address of the last node that gave a reason for a failure. If no node did,
 	// it is the address of a node that could not be reached.
 	failedNode        string
 	message           string // failedNode's message
 	failedNodeReached bool   // failedNode was reachable
 	unresolved        bool   // the name servers gave no address for failedNode
-	cause             error  // the context's error, if the caller gave up
 }
 
 // setAnswer records the result of the current attempt.
@@ -368,8 +373,12 @@ func (c *Client) giveUp(ctx context.Context, req *call, unsent bool) {
 	defer c.mu.Unlock()
 	number := req.decision.Node
 	req.decision = c.policy.Expired(now, &req.op, unsent)
+	if d := &req.decision; d.Attempt == 0 && d.Late && d.Reason != policy.ReasonDeadline {
+		req.lastFailure = c.openFailure // the call has waited for another one to open the session
+	}
 	c.wakeReady()
 	c.redial(number)
+	c.probeSuspect(now)
 }
 
 // submitAnswer passes the attempt's answer to the policy and gets the next decision.
@@ -391,6 +400,9 @@ func (c *Client) submitAnswer(ctx context.Context, req *call) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	number := d.Node
+	if d.Action == policy.Open {
+		c.openFailure = req.lastFailure
+	}
 	switch n := c.nodes[number]; {
 	case a.Reason == policy.ReasonUnreachable && c.config.process == nil:
 		n.verified.Store(false)

@@ -31,7 +31,7 @@ type Client struct {
 	running sync.WaitGroup
 
 	keeper   leaseKeeper
-	watches  atomic.Int64 // number of open watch streams
+	watches  atomic.Int64 // number of watches that count against watchesMax
 	retrying atomic.Bool  // an attempt has failed since the last successful call
 
 	named    int                      // how many of the first nodes are from Config.Addresses
@@ -44,6 +44,8 @@ type Client struct {
 	// knows the node.
 	numbers map[string]int
 	closed  bool
+	// openFailure is that of the call that last tried to open the session.
+	openFailure lastFailure
 }
 
 // New returns a client for the cluster at the configured addresses. It does not connect: the first

@@ -16,6 +16,9 @@
 // because a later attempt could not finish in time. Concurrent writes have no order: under overload
 // the client and the nodes may send later ones first.
 //
+// Calls that have queued in the client during an outage don't keep new ones from succeeding
+// afterwards, whatever their deadlines. Package policy has those rules, too.
+//
 // # Outcomes
 //
 // Every call ends in one of these ways:

@@ -28,6 +28,15 @@ func (c *Client) reportFailure(number int, reason Reason) {
 	c.redial(number)
 }
 
+// leaveNode makes later calls use another node, or another connection to the same address. The
+// caller holds c.mu.
+func (c *Client) leaveNode(number int, reason Reason) {
+	now := c.now()
+	c.policy.Left(now, number)
+	c.policy.Failed(now, number, reason)
+	c.redial(number)
+}
+
 // reportLeaderless records that a node has named no leader in a successful call. A caller that
 // polls until there is a leader has no failed attempt, and would otherwise stay with that node.
 func (c *Client) reportLeaderless(n *node) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"iter"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
@@ -111,16 +112,18 @@ func (c *Client) WatchBatches(ctx context.Context, prefix []byte, options ...Wat
 	w := &watcher{client: c, cancel: func() {}}
 	w.request, w.address = watchRequest(prefix, options)
 	w.position = policy.NewWatch(w.request.Revision)
-	var first *kvpb.WatchResponse
-	var err error = &RefusedError{Operation: "watch", Reason: policy.ReasonTooMany,
-		Message: fmt.Sprintf(
-			"a client has at most %d watches at a time: watch a range instead of many keys, or make another client",
-			watchesMax)}
-	if c.watches.Load() < watchesMax {
-		first, err = w.open(ctx)
+	first, err := w.open(ctx)
+	if err != nil {
+		w.release()
 	}
-	w.hold = c.afterFunc(c.config.watchHold, w.cancel)
+	// A watch that no loop reads must not keep its place permanently.
+	cancel := w.cancel
+	w.hold = c.afterFunc(c.config.watchHold, func() {
+		w.release()
+		cancel()
+	})
 	return func(yield func(WatchBatch, error) bool) {
+		defer w.release()
 		defer func() { w.cancel() }()
 		for {
 			w.hold.Stop()
@@ -162,6 +165,33 @@ type watcher struct {
 	hold      simhook.Timer
 	revisions []uint64 // scratch space for newChanges
 	checkAt   int64    // when leaveSlowNode next consults the retry policy
+	// place is not nil while the watch counts against watchesMax. Its function stops waiting for
+	// the end of the watch's context.
+	place atomic.Pointer[func() bool]
+}
+
+// reserve counts the watch against watchesMax until release is called or ctx ends. The watch also
+// counts while it has no stream, since all watches that wait in an outage will open afterwards.
+func (w *watcher) reserve(ctx context.Context) error {
+	if w.place.Load() != nil {
+		return nil
+	}
+	if w.client.watches.Add(1) > watchesMax {
+		w.client.watches.Add(-1)
+		return &RefusedError{Operation: "watch", Reason: policy.ReasonTooMany, Message: fmt.Sprintf(
+			"a client has at most %d watches at a time: watch a range instead of many keys, or make another client",
+			watchesMax)}
+	}
+	w.place.Store(new(simhook.AfterFunc(w.client.config.process, ctx, w.release)))
+	return nil
+}
+
+// release frees the watch's place, if it has one. It is safe for concurrent use.
+func (w *watcher) release() {
+	if stop := w.place.Swap(nil); stop != nil {
+		(*stop)()
+		w.client.watches.Add(-1)
+	}
 }
 
 // next returns the next response. It reopens the stream, on another node if necessary, until the
@@ -227,7 +257,6 @@ func (w *watcher) handleStreamError(ctx context.Context, err error) error {
 	var said result
 	a := answerOfError(err, true, &said)
 	c := w.client
-	now := c.now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
@@ -239,9 +268,7 @@ func (w *watcher) handleStreamError(ctx context.Context, err error) error {
 			OldestRevision: said.oldestRevision,
 		}
 	}
-	c.policy.Left(now, w.node)
-	c.policy.Failed(now, w.node, a.Reason)
-	c.redial(w.node)
+	c.leaveNode(w.node, a.Reason)
 	return nil
 }
 
@@ -262,6 +289,9 @@ func (w *watcher) pause(ctx context.Context) error {
 
 // open begins a stream and returns its first response, within Config.Timeout.
 func (w *watcher) open(ctx context.Context) (r *kvpb.WatchResponse, err error) {
+	if err := w.reserve(ctx); err != nil {
+		return nil, err
+	}
 	req := newCall(policy.Read)
 	defer req.release()
 	req.op.Urgent, req.op.Epoch = true, w.epoch
@@ -287,8 +317,6 @@ func (w *watcher) open(ctx context.Context) (r *kvpb.WatchResponse, err error) {
 func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, req *call) *kvpb.WatchResponse {
 	w.context, w.cancel = context.WithCancel(ctx)
 	stop := simhook.AfterFunc(w.client.config.process, attempt, w.cancel)
-	w.client.watches.Add(1)
-	simhook.AfterFunc(w.client.config.process, w.context, func() { w.client.watches.Add(-1) })
 	w.request.Revision = w.position.Begin()
 	var r *kvpb.WatchResponse
 	ch := n.channel.Load()

@@ -53,6 +53,7 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 		return Decision{}
 	}
 	c.noteDuration(now, op, &a)
+	c.unansweredSince[op.lastNode] = 0
 	if a.Outcome == Done && op.lastNode == c.target.node && !op.Pinned {
 		c.noteLatency(now - op.sentAt)
 	}
@@ -75,6 +76,9 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 		op.markUnknown(a.Reason)
 	} else {
 		op.markRefused(a.Reason)
+	}
+	if op.opening {
+		c.openRefusal = op.reason
 	}
 	leave := a.Reason.Next() == outcome.Elsewhere || timedOut
 	if (timedOut || a.Reason == ReasonNoAnswer) && c.hasWaitedLong(now, op) {
@@ -120,6 +124,7 @@ func (c *Client) handleDone(now int64, random uint64, op *Operation, a *Answer) 
 	c.session = newSession(a.Session, a.Window)
 	c.nonce.drawn = false
 	c.opener, op.opening = nil, false
+	c.openRefusal, c.needSequence.byDeadline = ReasonNone, nil
 	return c.proceed(now, random, op)
 }
 

@@ -11,6 +11,10 @@ const backlogMemoryNanos = 30_000_000_000
 // deadline, and then none succeeds. Such a wasted write shows how much time an attempt needs. While
 // the oldest operation has less, the newest goes first. Nothing is refused early, because the same
 // happens in an outage, after which the client can send all of them in time.
+//
+// After an outage, patient operations may also have queued for longer than a new one can wait. While
+// an operation with a shorter timeout than the oldest is queued, the oldest and the newest take
+// turns. The earliest deadline does not simply go first, since short timeouts would starve long ones.
 type backlog struct {
 	needs     int64 // the time that an operation must have left; 0 until a write was wasted
 	learnedAt int64 // when needs last grew
@@ -38,7 +42,9 @@ func (b *backlog) onDone(now int64, op *Operation) {
 
 // next returns the operation that should leave the queue next, or nil if the queue is empty.
 func (b *backlog) next(q *queue) *Operation {
-	if op := q.first; op != nil && b.needs > 0 && op.Deadline != 0 && op.Deadline-b.now < b.needs {
+	op := q.first
+	isTooLate := op != nil && b.needs > 0 && op.Deadline != 0 && op.Deadline-b.now < b.needs
+	if isTooLate || (q.hurried > 0 && q.tookFirst) {
 		return q.last
 	}
 	return q.first

@@ -1,5 +1,7 @@
 package policy
 
+import "math"
+
 // Kind distinguishes operations by whether sending them twice can do harm.
 type Kind uint8
 
@@ -76,6 +78,9 @@ type Operation struct {
 
 	list           *queue
 	previous, next *Operation
+	heapIndex      int // in list.byDeadline
+	// hurried is true if the operation was parked after one with a longer timeout: see backlog.
+	hurried bool
 }
 
 // state is the stage of an Operation's lifecycle.
@@ -100,6 +105,21 @@ func (op *Operation) reset() {
 }
 
 func (op *Operation) isFinished() bool { return op.state == stateIdle || op.state == stateFinished }
+
+// expiresAt returns the deadline, in a form in which "never" is the latest.
+func (op *Operation) expiresAt() int64 {
+	if op.Deadline == 0 {
+		return math.MaxInt64
+	}
+	return op.Deadline
+}
+
+// isLessPatientThan reports whether the operation has a shorter timeout than another one. The
+// margin is for equal timeouts, which differ by the time that the caller took to start each.
+func (op *Operation) isLessPatientThan(other *Operation) bool {
+	timeout := other.expiresAt() - other.startedAt
+	return op.expiresAt()-op.startedAt < timeout-timeout/8
+}
 
 // mayWrite reports whether the current attempt can change the store's keys, so that losing its
 // answer makes the outcome unknown. An attempt that only opens the session can't.

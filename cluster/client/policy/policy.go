@@ -44,6 +44,18 @@
 // An address may lead to another cluster. Pass a node's members to [Client.Identified] before its
 // first use. If it is foreign, [Client.Surveyed] decides whether the client adopts that cluster.
 //
+// # Operations that wait for each other
+//
+// Once the cluster serves, a new operation must succeed, however many older ones wait or expire. So
+// no work that serves all operations depends on the deadline of an arbitrary one:
+//
+//   - The write with the most time left opens the session. If it ends first, the next continues
+//     under the same nonce, so the store opens only one session.
+//   - A write that waits for the session or a sequence number does not count against
+//     Config.InFlightMax, so it delays no read.
+//   - An operation with a short timeout does not wait until all patient ones were sent.
+//   - [Client.Suspect] finds a silent node even if no operation waits long enough to notice.
+//
 // # Sequence numbers
 //
 // Each write takes the session's next sequence number and keeps it until the write is finished. No
@@ -109,8 +121,8 @@ type Config struct {
 	// InFlightMax is how many operations may be in progress at once, at least 1. Further operations
 	// wait in a queue, unless they are Operation.Urgent.
 	InFlightMax int
-	// WaitingMax is how many operations may wait because InFlightMax others are in progress, at
-	// least 0. Further operations are refused.
+	// WaitingMax is how many operations beyond InFlightMax may be unfinished, at least 0. Further
+	// operations are refused.
 	WaitingMax int
 }
 
@@ -141,14 +153,20 @@ type Client struct {
 	nonce   nonce
 	// opener is the operation that is opening the session, or nil. Other writes wait for it.
 	opener *Operation
+	// openRefusal is why the session is not open yet, or ReasonNone if no attempt has failed.
+	openRefusal Reason
 	// running counts the operations in progress. It is at most config.InFlightMax, except that
 	// operations with the field Urgent may exceed that limit.
 	running int
-	waiting queue // operations that wait because config.InFlightMax are in progress
-	// needSequence holds the operations that count against config.InFlightMax already, and wait for
-	// the session to open or for a free sequence number.
-	needSequence queue
-	closed       bool
+	// needSequence holds the parked writes of the session, which need both a sequence number and a
+	// place within config.InFlightMax. waiting holds the other parked operations, which need only
+	// a place. The two queues take turns.
+	needSequence, waiting queue
+	lastQueue             *queue // from which Ready last took an operation
+	closed                bool
+	// unansweredSince has, for each node, the send time of the first attempt that has expired since
+	// the node's last answer, or 0. See Suspect.
+	unansweredSince [NodesMax]int64
 	// promptSentAt has, for each node, the send time of the last attempt that succeeded quickly
 	// (within Config.AttemptTime/promptFraction), which shows that the link was not congested.
 	promptSentAt [NodesMax]int64
@@ -186,8 +204,7 @@ func (c *Client) Target() int { return c.target.node }
 // Session returns the id of the open session, or 0 if there is none.
 func (c *Client) Session() uint64 { return c.session.id }
 
-// Running returns the number of operations in progress, without those that wait because of
-// Config.InFlightMax.
+// Running returns the number of operations in progress, without those that are parked.
 func (c *Client) Running() int { return c.running }
 
 // Start begins an operation whose exported fields the caller has set. The policy keeps the pointer,
@@ -200,36 +217,57 @@ func (c *Client) Start(now int64, random uint64, op *Operation) Decision {
 		return c.stop(op, ReasonClosed)
 	case op.Pinned && (op.Node < 0 || op.Node >= c.target.nodes):
 		return c.stop(op, ReasonInvalid)
+	case c.isFull() && !op.Urgent:
+		return c.stop(op, ReasonTooMany)
 	case c.running < c.config.InFlightMax || op.Urgent:
 		c.running++
 		op.admitted = true
 		return c.proceed(now, random, op)
-	case c.waiting.length >= c.config.WaitingMax:
-		return c.stop(op, ReasonTooMany)
+	case c.usesSession(op):
+		return park(&c.needSequence, op)
 	}
 	return park(&c.waiting, op)
+}
+
+// isFull reports whether the client has as many unfinished operations as its Config allows.
+func (c *Client) isFull() bool {
+	free := max(c.config.InFlightMax-c.running, 0)
+	return c.waiting.length+c.needSequence.length-free >= c.config.WaitingMax
 }
 
 // Ready returns a parked operation that may now continue, or nil if there is none. Call Wake for
 // it. What it waited for (a place within Config.InFlightMax, or a sequence number) is already
 // reserved, so no later operation can overtake it.
 func (c *Client) Ready() *Operation {
-	if c.closed {
+	if c.closed || c.running >= c.config.InFlightMax {
 		return nil
 	}
-	if op := c.backlog.next(&c.needSequence); op != nil && c.assignSequence(op) {
-		c.needSequence.remove(op)
-		op.state = stateReady
-		return op
+	op := c.backlog.next(&c.waiting)
+	if op == nil || c.lastQueue == &c.waiting {
+		if write := c.nextWrite(); write != nil && c.assignSequence(write) {
+			op = write
+		}
 	}
-	if op := c.backlog.next(&c.waiting); op != nil && c.running < c.config.InFlightMax {
-		c.waiting.remove(op)
-		c.running++
-		op.admitted = true
-		op.state = stateReady
-		return op
+	if op == nil {
+		return nil
 	}
-	return nil
+	q := op.list
+	c.lastQueue, q.tookFirst = q, op == q.first
+	q.remove(op)
+	c.running++
+	op.admitted = true
+	op.state = stateReady
+	return op
+}
+
+// nextWrite returns the parked write that should open the session or get the next sequence number.
+// Under steady traffic the oldest write is always about to expire, so it could never open the
+// session. The newest may have a short timeout, and would starve the patient ones.
+func (c *Client) nextWrite() *Operation {
+	if c.session.id == 0 {
+		return c.needSequence.mostPatient()
+	}
+	return c.backlog.next(&c.needSequence)
 }
 
 // Wake continues an operation that Ready has returned, or that has waited as long as a Decision
@@ -246,7 +284,7 @@ func (c *Client) Wake(now int64, random uint64, op *Operation) Decision {
 //
 // If the attempt has waited for a quarter of Config.AttemptTime, later operations go to another
 // node. Otherwise a client whose deadlines are all shorter than AttemptTime would stay with a hung
-// node.
+// node. Call Suspect next, for deadlines that are shorter still.
 func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
 	if op.isFinished() {
 		return Decision{}
@@ -262,11 +300,30 @@ func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
 			c.noteFailure(now, op, ReasonNoAnswer)
 			c.avoidLastNode(now, op)
 		}
+		if c.unansweredSince[op.lastNode] == 0 {
+			c.unansweredSince[op.lastNode] = op.sentAt
+		}
+	}
+	if op.list == &c.needSequence && op.attempt == 0 {
+		op.reason = c.openRefusal
 	}
 	if c.closed {
 		return c.stop(op, ReasonClosed)
 	}
 	return c.stopLate(op)
+}
+
+// Suspect reports whether the caller should now ask the target node for its leader, in the
+// background, and call Left unless it names one. It returns true if attempts there have only expired
+// for a quarter of Config.AttemptTime. That alone is no reason to leave, since their deadlines may
+// be too short for any node.
+func (c *Client) Suspect(now int64) bool {
+	since := &c.unansweredSince[c.target.node]
+	if *since == 0 || now-*since < c.config.AttemptTime/4 || c.closed {
+		return false
+	}
+	*since = now + c.config.AttemptTime // the query takes at most that long
+	return true
 }
 
 // avoidLastNode moves the client away from the node of the operation's last attempt.
@@ -321,6 +378,8 @@ func (c *Client) proceed(now int64, random uint64, op *Operation) Decision {
 		return c.stop(op, ReasonSessionExpired)
 	}
 	if !c.assignSequence(op) {
+		c.running--
+		op.admitted = false
 		return park(&c.needSequence, op)
 	}
 	if op.opening && !c.nonce.drawn {

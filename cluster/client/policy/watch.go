@@ -89,6 +89,6 @@ func (w *Watch) Ended(random uint64, least, most int64) int64 {
 	return int64(random % uint64(bound+1))
 }
 
-// Left records that a watch stream has failed because of its node, so that the next stream is
-// opened on another node.
+// Left records that a watch stream, or the query that Suspect asked for, has failed because of its
+// node, so that the client continues on another node.
 func (c *Client) Left(now int64, node int) { c.target.markFailed(now, node) }
