@@ -41,6 +41,9 @@ func (f Fake) Silence() {
 // BreakStreams has each watch break after some responses.
 func (f Fake) BreakStreams(after int) { f.watches.set(func(w *fakeWatches) { w.breaks = after }) }
 
+// ReportProgress makes watches report each revision, also if it changed only other keys.
+func (f Fake) ReportProgress() { f.watches.set(func(w *fakeWatches) { w.progress = true }) }
+
 // Watches is how many streams there were.
 func (f Fake) Watches() (begun int) {
 	f.watches.set(func(w *fakeWatches) { begun = w.begun })

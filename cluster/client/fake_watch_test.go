@@ -21,6 +21,8 @@ type fakeWatches struct {
 	breaks int // each stream breaks after this many responses; 0: none does
 	denied bool
 	begun  int
+	// progress makes a stream report the revisions that changed only other keys.
+	progress bool
 }
 
 func (w *fakeWatches) set(change func(*fakeWatches)) {
@@ -66,8 +68,8 @@ func (n *fakeNode) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 	f.mu.Unlock()
 	for sent := 1; ; sent++ {
 		var breaks int
-		var denied bool
-		f.watches.set(func(w *fakeWatches) { breaks, denied = w.breaks, w.denied })
+		var denied, progress bool
+		f.watches.set(func(w *fakeWatches) { breaks, denied, progress = w.breaks, w.denied, w.progress })
 		var compacted *kv.CompactedError
 		switch {
 		case errors.As(err, &compacted):
@@ -98,7 +100,7 @@ func (n *fakeNode) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 				}
 				news := f.news
 				f.mu.Unlock()
-				if err != nil {
+				if err != nil || (progress && after > r.Revision) {
 					break
 				}
 				if r.Changes == nil {

@@ -23,14 +23,15 @@ type Copy struct {
 	mu       sync.RWMutex
 	keys     map[string]client.KeyValue
 	revision uint64
-	changed  chan struct{} // closed and replaced at each update
+	updated  chan struct{} // closed and replaced at each update, also of the revision alone
+	changed  chan struct{} // closed and replaced when a key changes or the copy stops
 	err      error
 }
 
 // Follow returns a Copy of the keys that begin with prefix, and keeps it up to date until the
 // context ends. During an outage it waits for the cluster, also for the first read.
 func Follow(ctx context.Context, c *client.Client, prefix []byte) (*Copy, error) {
-	f := &Copy{client: c, prefix: slices.Clone(prefix), changed: make(chan struct{})}
+	f := &Copy{client: c, prefix: slices.Clone(prefix), updated: make(chan struct{}), changed: make(chan struct{})}
 	if err := f.load(ctx); err != nil {
 		return nil, err
 	}
@@ -61,8 +62,8 @@ func (f *Copy) Revision() uint64 {
 	return f.revision
 }
 
-// Changed returns a channel that is closed when the copy next changes or stops. Call it before you
-// read, so that you miss no change.
+// Changed returns a channel that is closed when a key of the copy is next written or deleted, or
+// the copy stops. Call it before you read, so that you miss no change.
 func (f *Copy) Changed() <-chan struct{} {
 	f.mu.RLock()
 	defer f.mu.RUnlock()
@@ -80,14 +81,13 @@ func (f *Copy) Err() error {
 // changed only other keys this may take some seconds.
 func (f *Copy) Wait(ctx context.Context, revision uint64) error {
 	for {
-		changed := f.Changed()
-		if err := f.Err(); err != nil {
+		f.mu.RLock()
+		updated, isReached, err := f.updated, f.revision >= revision, f.err
+		f.mu.RUnlock()
+		if err != nil || isReached {
 			return err
 		}
-		if f.Revision() >= revision {
-			return nil
-		}
-		if _, _, err := portable.Receive(ctx, portable.New(f.client), changed); err != nil {
+		if _, _, err := portable.Receive(ctx, portable.New(f.client), updated); err != nil {
 			return err
 		}
 	}
@@ -102,7 +102,7 @@ func (f *Copy) run(ctx context.Context) {
 			err = f.load(ctx)
 		}
 	}
-	f.update(func() { f.err = err })
+	f.update(true, func() { f.err = err })
 }
 
 // load replaces the copy's contents with the store's current keys. It retries until that succeeds,
@@ -132,7 +132,9 @@ func (f *Copy) read(ctx context.Context) error {
 		}
 		page, err = f.client.Range(ctx, f.prefix, page.Next())
 	}
-	f.update(func() { f.keys, f.revision = keys, page.Revision })
+	// Only this goroutine writes f.keys, so it may read them without the lock.
+	isSame := maps.EqualFunc(f.keys, keys, func(a, b client.KeyValue) bool { return a.ModRevision == b.ModRevision })
+	f.update(!isSame, func() { f.keys, f.revision = keys, page.Revision })
 	return nil
 }
 
@@ -149,7 +151,7 @@ func (f *Copy) follow(ctx context.Context) error {
 		if batch.Revision <= f.Revision() {
 			continue
 		}
-		f.update(func() {
+		f.update(len(gathered) > 0, func() {
 			for _, item := range gathered {
 				if item.Deleted {
 					delete(f.keys, string(item.Key))
@@ -164,11 +166,16 @@ func (f *Copy) follow(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// update applies a change under the lock, and wakes the callers that wait on Changed.
-func (f *Copy) update(change func()) {
+// update calls apply under the lock, and wakes the callers of Wait. If isChange is set, it also
+// wakes those that wait on Changed.
+func (f *Copy) update(isChange bool, apply func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	change()
-	close(f.changed)
-	f.changed = make(chan struct{})
+	apply()
+	close(f.updated)
+	f.updated = make(chan struct{})
+	if isChange {
+		close(f.changed)
+		f.changed = make(chan struct{})
+	}
 }
