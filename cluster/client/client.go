@@ -230,6 +230,10 @@ func (c *Client) write(ctx context.Context, name string, req *call, options []Wr
 	for _, o := range options {
 		switch o := o.(type) {
 		case conditionOption:
+			if o.condition == kvpb.Condition_CONDITION_REVISION_EQUALS && o.revision == 0 {
+				return &RefusedError{Operation: name, Reason: policy.ReasonInvalid,
+					Message: "no key has the revision 0 of IfRevision: use IfAbsent if the key must not exist"}
+			}
 			req.operation.condition, req.operation.conditionRevision = o.condition, o.revision
 		case leaseOption:
 			if req.operation.kind != operationPut {

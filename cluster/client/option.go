@@ -107,7 +107,8 @@ func IfExists() WriteOption {
 }
 
 // IfRevision lets the write take effect only if the key has the given mod revision. Pass
-// Item.ModRevision of the Get on which the write is based.
+// Item.ModRevision of the Get on which the write is based. If that Get found no key, use IfAbsent
+// instead: revision 0 is refused, so that a variable that was never set can't create a key.
 func IfRevision(revision uint64) WriteOption {
 	return conditionOption{condition: kvpb.Condition_CONDITION_REVISION_EQUALS, revision: revision}
 }

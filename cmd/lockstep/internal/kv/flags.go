@@ -26,6 +26,8 @@ func ifRevisionOption(c *cobra.Command) ([]client.WriteOption, error) {
 		return nil, err
 	case !c.Flags().Changed("if-revision"):
 		return nil, nil
+	case r == 0 && c.Flags().Lookup("if-absent") != nil:
+		return nil, cli.Usagef(c, "0 is no revision: use --if-absent if the key must not exist")
 	case r == 0:
 		return nil, cli.Usagef(c, "0 is no revision: they begin at 1")
 	}

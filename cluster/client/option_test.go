@@ -1,0 +1,19 @@
+package client
+
+import (
+	"testing"
+
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/stretchr/testify/require"
+)
+
+func TestRevisionZeroIsRefusedWithAdvice(t *testing.T) {
+	t.Parallel()
+	f := newFakeCluster(t, 1)
+	_, err := connect(t, f).Put(within(t, patience), []byte("k"), nil, IfRevision(0))
+	var refused *RefusedError
+	require.ErrorAs(t, err, &refused)
+	require.Equal(t, policy.ReasonInvalid, refused.Reason)
+	require.ErrorContains(t, err, "IfAbsent")
+	require.Zero(t, f.nodes[0].serves.Load())
+}
