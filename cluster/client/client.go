@@ -34,6 +34,8 @@ type Client struct {
 	watches  atomic.Int64 // number of watches that count against watchesMax
 	retrying atomic.Bool  // an attempt has failed since the last successful call
 
+	token atomic.Pointer[bearerToken] // at first Config.Token: see changeToken
+
 	named    int                      // how many of the first nodes are from Config.Addresses
 	identity atomic.Pointer[identity] // written under mu
 
@@ -64,6 +66,7 @@ func New(config Config) (*Client, error) {
 	c := &Client{config: config, origin: time.Now(), closing: make(chan struct{}), numbers: map[string]int{}}
 	c.context, c.cancel = context.WithCancel(context.Background())
 	c.keeper.init(c)
+	c.token.Store(new(newBearerToken(config.Token)))
 	for _, address := range config.Addresses {
 		if err := c.addAddress(address); err != nil {
 			_ = c.Close()

@@ -123,7 +123,10 @@ func (n *node) newChannel(extra ...grpc.DialOption) (*channel, error) {
 // install the client's own DNS resolver, and a dialer whose connections record their traffic.
 func (n *node) dialTarget() (target string, options []grpc.DialOption) {
 	c, address := &n.client.config, n.address
-	options = SecurityOptions(c.TLS, c.Token)
+	options = SecurityOptions(c.TLS, "")
+	if c.Token != "" {
+		options = append(options, grpc.WithPerRPCCredentials(currentToken{client: n.client}))
+	}
 	if strings.Contains(address, ":/") {
 		return address, options
 	}

@@ -64,13 +64,15 @@ func SecurityOptions(secured *tls.Config, token string) []grpc.DialOption {
 	}
 	options := []grpc.DialOption{grpc.WithTransportCredentials(security), grpc.WithNoProxy()}
 	if token != "" {
-		options = append(options, grpc.WithPerRPCCredentials(bearerToken{"authorization": "Bearer " + token}))
+		options = append(options, grpc.WithPerRPCCredentials(newBearerToken(token)))
 	}
 	return options
 }
 
 // bearerToken is a credentials.PerRPCCredentials that adds fixed metadata to every call.
 type bearerToken map[string]string
+
+func newBearerToken(token string) bearerToken { return bearerToken{"authorization": "Bearer " + token} }
 
 func (b bearerToken) GetRequestMetadata(context.Context, ...string) (map[string]string, error) {
 	return b, nil

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/stretchr/testify/require"
 )
@@ -37,4 +38,16 @@ func TestATokenIsAddedToAListAsItWasSaved(t *testing.T) {
 		require.NotNil(t, l.Certified("ops"), name)
 		require.True(t, l.Bearer(strings.TrimSpace(out.String())).AllowsKey(access.Read, []byte("café/1")), name)
 	}
+}
+
+func TestARunningCommandTakesUpANewToken(t *testing.T) {
+	t.Parallel()
+	n, file := startOutageNode(t), filepath.Join(t.TempDir(), "token")
+	require.NoError(t, os.WriteFile(file, []byte("old"), 0o600))
+	watching := n.background(nil, "kv", "watch", "--limit", "1", "--json", "--token-file", file)
+	watching.errs.await(t, "watching from")
+	require.NoError(t, os.WriteFile(file, []byte("new"), 0o600))
+	watching.errs.await(t, `{"event":"token-changed"}`)
+	n.run("kv", "put", "k", "v")
+	watching.exits(t, exit.OK)
 }

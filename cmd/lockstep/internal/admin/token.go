@@ -33,7 +33,7 @@ func NewTokenCommand() *cobra.Command {
 list stores only the token's hash, so the token can't be shown again.
 
 Give every node the same list, in the setting server.access-file. A node notices a change of that file
-within 4 seconds.
+within 4 seconds. If NAME is on the list already, its old token stays valid until you delete that entry.
 
 The command line takes the token from LOCKSTEP_TOKEN or --token-file. HTTP clients send it in the
 header "Authorization: Bearer TOKEN".`,

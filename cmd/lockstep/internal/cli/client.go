@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
+	"github.com/lockstepdb/lockstep/internal/lib/tokenhook"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
@@ -40,7 +41,7 @@ func AddClientFlags(c *cobra.Command, timeout time.Duration) {
 	})
 	c.Flags().Duration("timeout", timeout, "how long the command may take; slow name lookups add to the default")
 	input.PathVar(c.Flags(), new(string), "token-file",
-		"", "file with the access token (environment: the token itself in "+TokenVariable+")")
+		"", "file with the access token, read again every second (environment: the token itself in "+TokenVariable+")")
 	input.Optional(c.Flags(), "token-file")
 	for _, f := range tlsFlags {
 		c.Flags().String(f.name, "", f.usage)
@@ -86,25 +87,21 @@ func clientTLS(c *cobra.Command) (*tls.Config, error) {
 	return secured, Usage(c, err)
 }
 
-// loadToken returns the access token from --token-file, or else from TokenVariable.
-func loadToken(c *cobra.Command) (string, error) {
-	file, err := c.Flags().GetString("token-file")
-	if err != nil {
-		return "", err
-	}
+// readToken returns the access token from a file, or from TokenVariable if file is empty.
+func readToken(file string) (token string, err error) {
 	text, place := []byte(os.Getenv(TokenVariable)), TokenVariable
 	if file != "" {
 		place = "--token-file " + file
 		if text, err = readTokenFile(file); err != nil {
-			return "", Usage(c, err)
+			return "", err
 		}
 	}
-	token, err := input.Token(string(text))
+	token, err = input.Token(string(text))
 	if err == nil && token == "" && file != "" {
 		err = errors.New("it holds no token")
 	}
 	if err != nil {
-		return "", Usagef(c, "%s: %w", place, err)
+		return "", fmt.Errorf("%s: %w", place, err)
 	}
 	return token, nil
 }
@@ -181,8 +178,8 @@ func ClientConfig(c *cobra.Command) (o client.Config, err error) {
 	if o.Addresses, o.TLS, err = Endpoints(c); err != nil {
 		return o, err
 	}
-	if o.Token, err = loadToken(c); err != nil {
-		return o, err
+	if o.Token, err = readToken(c.Flag("token-file").Value.String()); err != nil {
+		return o, Usage(c, err)
 	}
 	o.Timeout, err = Timeout(c)
 	return o, err
@@ -212,6 +209,8 @@ func WithLongLivedClient(c *cobra.Command, f func(context.Context, *client.Clien
 	// user gave includes the lookup, so then the command starts at once, unless ctx has that limit.
 	ctx, cancel := context.WithCancel(c.Context())
 	defer cancel()
+	go reloadToken(ctx, c.Flag("token-file").Value.String(), o.Token, NewOutageLog(c),
+		func(token string) error { return tokenhook.Change(cl, token) })
 	wait, _ := c.Flags().GetDuration("wait") // 0 if the command has no such flag
 	if _, isLimited := ctx.Deadline(); c.Flags().Changed("timeout") || (wait > 0 && !isLimited) {
 		go awaitLookup(ctx, c, o.Addresses...)

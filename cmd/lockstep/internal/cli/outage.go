@@ -39,7 +39,7 @@ type OutageLog struct {
 
 // outageEvent is the line that an OutageLog prints with --json.
 type outageEvent struct {
-	Event        string `json:"event"` // "waiting" or "resumed"
+	Event        string `json:"event"` // waiting, resumed, token-changed or token-kept
 	Reason       string `json:"reason,omitempty"`
 	Node         string `json:"node,omitempty"`
 	Message      string `json:"message,omitempty"`

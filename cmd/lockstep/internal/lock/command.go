@@ -47,7 +47,7 @@ the command's processes may still run. On macOS it can miss a descendant whose p
 and 'killall lockstep' does not reach the command: send signals by process id there.
 
 With --json, these events go to stderr: waiting, resumed, requeued, acquired, lost, lingering (a
-process has survived SIGKILL) and released.
+process has survived SIGKILL), released, and token-changed or token-kept if --token-file changes.
 
 Exit codes, besides those of the command:
    1  another client has the lock (change this code with -E)
