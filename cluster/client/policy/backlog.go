@@ -12,9 +12,9 @@ const backlogMemoryNanos = 30_000_000_000
 // the oldest operation has less, the newest goes first. Nothing is refused early, because the same
 // happens in an outage, after which the client can send all of them in time.
 //
-// After an outage, patient operations may also have queued for longer than a new one can wait. While
-// an operation with a shorter timeout than the oldest is queued, the oldest and the newest take
-// turns. The earliest deadline does not simply go first, since short timeouts would starve long ones.
+// After an outage, sending the patient operations may also take longer than a new one can wait. So
+// while an operation with a shorter timeout than the oldest is queued, the oldest and the newest
+// take turns. If the earliest deadline went first instead, short timeouts would starve long ones.
 type backlog struct {
 	needs     int64 // the time that an operation must have left; 0 until a write was wasted
 	learnedAt int64 // when needs last grew

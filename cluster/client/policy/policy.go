@@ -314,9 +314,9 @@ func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
 }
 
 // Suspect reports whether the caller should now ask the target node for its leader, in the
-// background, and call Left unless it names one. It returns true if attempts there have only expired
-// for a quarter of Config.AttemptTime. That alone is no reason to leave, since their deadlines may
-// be too short for any node.
+// background, and call Left unless it names one. It returns true if all attempts at that node have
+// expired without an answer for a quarter of Config.AttemptTime. That alone is no reason to leave,
+// since their deadlines may be too short for any node.
 func (c *Client) Suspect(now int64) bool {
 	since := &c.unansweredSince[c.target.node]
 	if *since == 0 || now-*since < c.config.AttemptTime/4 || c.closed {

@@ -133,7 +133,9 @@ func (f *Copy) read(ctx context.Context) error {
 		page, err = f.client.Range(ctx, f.prefix, page.Next())
 	}
 	// Only this goroutine writes f.keys, so it may read them without the lock.
-	isSame := maps.EqualFunc(f.keys, keys, func(a, b client.KeyValue) bool { return a.ModRevision == b.ModRevision })
+	isSame := maps.EqualFunc(f.keys, keys, func(a, b client.KeyValue) bool {
+		return a.ModRevision == b.ModRevision && bytes.Equal(a.Value, b.Value) // a restore may reuse revisions
+	})
 	f.update(!isSame, func() { f.keys, f.revision = keys, page.Revision })
 	return nil
 }

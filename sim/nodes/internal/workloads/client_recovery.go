@@ -12,6 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/network"
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
 )
 
 const (
@@ -62,9 +63,15 @@ func (c *Clients) drawClientOutage(r *rand.Rand) clientOutage {
 	o.timeouts = draw(r, []time.Duration{0}, []time.Duration{answerMax}, []time.Duration{briefTimeout},
 		[]time.Duration{hopelessTimeout, briefTimeout, 0, time.Minute},
 		[]time.Duration{hopelessTimeout, hopelessTimeout, hopelessTimeout, answerMax})
-	if o.kind == silentNode {
+	switch {
+	case o.kind == silentNode:
 		o.length = 0 // the node stays silent, but the others serve from the start
-	} else if slices.Contains(o.timeouts, 0) {
+		if draw(r, false, true, true) {
+			o.startsIn, o.timeouts = false, []time.Duration{briefTimeout} // the hardest case
+		}
+	case o.kind == lostSession && draw(r, false, true, true):
+		o.length = clientDelay // the puts that have lost their responses still have time
+	case slices.Contains(o.timeouts, 0):
 		o.length = 12 * time.Second // longer than the client's default timeout
 	}
 	return o
@@ -79,8 +86,8 @@ type fixedRateCall struct {
 }
 
 // checkClientRecovery lets a Go client make calls at a fixed rate through an outage. The other
-// workloads wait for each call before the next, so their calls never wait for each other. Afterwards
-// the client must serve again, have opened only the sessions it needs, and have applied no put twice.
+// workloads wait for each call before the next, so their calls never wait for each other. The
+// client must serve again afterwards, open only the sessions that it needs, and apply no put twice.
 func (c *Clients) checkClientRecovery(r *rand.Rand) {
 	if c.SmallLimits || c.SmallQueues {
 		return // the cluster may refuse this load
@@ -105,12 +112,12 @@ func (c *Clients) checkClientRecovery(r *rand.Rand) {
 		go start()
 		time.Sleep(time.Second)
 	}
+	c.setClientWeather(c.weatherOf(o, node))
 	sessionsNeeded := uint64(1)
 	if o.kind == lostSession {
 		sessionsNeeded++
 		c.closeSession(before + 1) // ids are consecutive, and no other client is active
 	}
-	c.setClientWeather(c.weatherOf(o, node))
 	if o.startsIn {
 		go start()
 	}
@@ -247,8 +254,10 @@ func (c *Clients) openSession(r *rand.Rand) (id uint64) {
 	return id
 }
 
-// closeSession closes the session of another client, as an eviction would.
+// closeSession closes the session of another client, as an eviction would. It runs on a node's
+// machine, which the outage of the clients does not affect.
 func (c *Clients) closeSession(id uint64) {
+	defer enter(c.Network.NewProcess(simnet.Machine{Node: 1, IP: simnet.NodeIP(1)}))()
 	c.callLeader("a session is not closed", func(ctx context.Context, kv kvpb.KVClient) error {
 		_, err := kv.CloseSession(ctx, &kvpb.CloseSessionRequest{Session: id})
 		return err
