@@ -26,7 +26,7 @@
 //  3. A request whose deadline has passed is refused. This node serves reads itself. Other requests
 //     go to the leader: to this node's cluster.Node, or as a Forward to another node, which does
 //     not forward them again (Request.Stays). A client's resend of a write that is still open
-//     waits for that write's result instead (resend.go).
+//     waits for that write's result instead, unless it has a TTL to renew (resend.go).
 //  4. If a node refuses the request because it is not the leader, the request has had no effect and
 //     is retried at the next leader (forward.go). An unknown outcome is final.
 //  5. At its deadline the request is refused if no node can have accepted it. Otherwise its outcome

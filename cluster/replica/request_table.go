@@ -115,7 +115,7 @@ func (t *requestTable) cancelWrites(owners map[any]bool, now int64) {
 			continue
 		}
 		deadline := e.began + overload.WaitNanos
-		if e.isInSession() {
+		if e.isJoinable() {
 			deadline = max(deadline, now+resendNanos)
 		}
 		if e.Deadline != 0 && e.Deadline <= deadline {

@@ -15,8 +15,8 @@ import (
 // under the same leader, and shares its result. If the original fails or the leader changes, the
 // resend is dispatched like a new request.
 
-// resendNanos is for how long a session's write outlasts its cancellation. A client that does not
-// use a pipeline cancels an attempt before it makes the next.
+// resendNanos is for how long a write that a resend may join outlasts its cancellation. A client
+// that does not use a pipeline cancels an attempt before it makes the next.
 const resendNanos = 200_000_000
 
 // resendsMax bounds the open requests that have joined one write. Each may still have a caller. The
@@ -26,7 +26,12 @@ const resendsMax = 6
 // sessionWrite identifies a write over all its attempts.
 type sessionWrite struct{ session, sequence uint64 }
 
-func (e *openRequest) isInSession() bool { return e.Kind == Write && e.Command.Sequence != 0 }
+// isJoinable reports whether the attempts of a request may share a result. Those of a put with a
+// TTL may not: its client counts the TTL from the last attempt, which must reach the log to renew
+// the lease. No other write of a session has a TTL, since grants and keep-alives take no session.
+func (e *openRequest) isJoinable() bool {
+	return e.Kind == Write && e.Command.Sequence != 0 && e.Command.KeyTTLMillis == 0
+}
 
 func (e *openRequest) sessionWrite() sessionWrite {
 	return sessionWrite{e.Command.Session, e.Command.Sequence}
@@ -39,7 +44,7 @@ func (r *Replica) indexSlowWrites() {
 	t := &r.requests
 	for i := uint32(0); i < t.length && t.used > 0; i++ {
 		e := t.at(i)
-		if !e.used || r.now-e.began < overload.WaitNanos || !e.isInSession() || !r.isWithLeader(e) {
+		if !e.used || r.now-e.began < overload.WaitNanos || !e.isJoinable() || !r.isWithLeader(e) {
 			continue
 		}
 		if r.slowWrites == nil {
@@ -58,7 +63,7 @@ func (r *Replica) isWithLeader(e *openRequest) bool {
 
 // join makes a new request wait for the reply to its original, and reports whether it has one.
 func (r *Replica) join(id uint64, e *openRequest) bool {
-	if len(r.slowWrites) == 0 || !e.isInSession() {
+	if len(r.slowWrites) == 0 || !e.isJoinable() {
 		return false
 	}
 	original := r.requests.get(r.slowWrites[e.sessionWrite()])

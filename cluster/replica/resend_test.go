@@ -22,12 +22,15 @@ type slowWrite struct {
 	original *clientRequest
 }
 
-func newSlowWrite(t *rapid.T) *slowWrite {
+func newSlowWrite(t *rapid.T) *slowWrite { return newSlowPut(t, 0) }
+
+func newSlowPut(t *rapid.T, ttlMillis uint64) *slowWrite {
 	g := newLeaseGroup(t)
 	s := &slowWrite{group: g, at: g.any(t), leader: g.members[g.members[0].replica.Role().Leader-1]}
 	opened := s.send(s.at, kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte{1}}, 0)
 	g.settle()
 	s.command = kv.Command{Kind: kv.Put, Key: []byte("k"), Session: opened.reply.Result.Session, Sequence: 2}
+	s.command.KeyTTLMillis = ttlMillis
 	s.original = s.send(s.at, s.command, 0)
 	s.stall(0)
 	s.stall(overload.WaitNanos)
@@ -67,6 +70,19 @@ func TestAResendSharesTheResultOfItsOriginal(t *testing.T) {
 		require.Equal(t, cluster.Done, resend.reply.Outcome)
 		require.False(t, resend.reply.Result.Replayed, "the resend is not in the log")
 		require.Equal(t, s.leader.machine.Revision(), resend.reply.Result.Revision)
+	})
+}
+
+func TestAResendWithATTLRenewsTheLease(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		s := newSlowPut(t, 60_000)
+		resend := s.send(rapid.SampledFrom([]*member{s.at, s.leader}).Draw(t, "node"), s.command, 0)
+		s.stall(0)
+		s.settle()
+		require.Equal(t, cluster.Done, resend.reply.Outcome)
+		require.True(t, resend.reply.Result.Replayed, "only a resend in the log renews the lease")
+		require.NotZero(t, resend.reply.Result.Lease)
+		require.Equal(t, s.original.reply.Result.Lease, resend.reply.Result.Lease)
 	})
 }
 
