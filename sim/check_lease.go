@@ -6,6 +6,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/internal/model"
+	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // checkAcquired records that the client has acquired its lock with the fencing token fence,
@@ -49,6 +51,41 @@ func (w *World) checkNoEarlyExpiry() {
 				h.lease, float64(left)/1e9, h.number, float64(relies)/1e9)
 		}
 	}
+}
+
+// ttlPromise is the lease of a put with a TTL, and the time up to which its client relies on it.
+type ttlPromise struct {
+	lease *model.Lease
+	until int64
+}
+
+// recordTTLPromise follows the answer a that has decided k. A client counts a put's TTL from the
+// attempt that succeeded, so a retry must renew the lease. That needs steady clocks, and a lease
+// that is still private.
+func (w *World) recordTTLPromise(k *rpc, a *answer) {
+	if k.command.KeyTTLMillis == 0 || a == nil {
+		return
+	}
+	l := w.checks.model.Lease(a.result.Lease)
+	changesClock := func(f plan.Fault) bool { return f.Do == plan.Drift || f.Do == plan.ClockJump }
+	if l == nil || !l.Private || slices.ContainsFunc(w.plan.Faults, changesClock) {
+		return
+	}
+	until := k.sent + (int64(l.TTL)-1)*1_000_000 // less the rounding of log time
+	w.ttlPromises = append(w.ttlPromises, ttlPromise{l, until})
+}
+
+// checkTTLPromises verifies, after each commit, that the lease of a put with a TTL lasts for as
+// long as its client relies on it, unless a write removes the lease.
+func (w *World) checkTTLPromises() {
+	w.ttlPromises = slices.DeleteFunc(w.ttlPromises, func(p ttlPromise) bool {
+		left, relies := (int64(p.lease.Expiry)-int64(w.checks.model.Settings.Millis))*1_000_000, p.until-w.now
+		if relies > max(left, 0) {
+			w.fail("lease", "lease %d has %.3f s left, and the client of a put with a TTL relies on it for %.3f s",
+				p.lease.ID, float64(left)/1e9, float64(relies)/1e9)
+		}
+		return relies <= 0 || w.checks.model.Lease(p.lease.ID) != p.lease
+	})
 }
 
 // checkLeaseCommandsRequested verifies that a leader renews or revokes no lease by itself: a lease

@@ -343,4 +343,5 @@ func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, chan
 	}
 	c.w.observer.observeCommit(p, e, c.model.Evicted > before)
 	c.w.checkNoEarlyExpiry()
+	c.w.checkTTLPromises()
 }

@@ -18,6 +18,7 @@ type bystander struct {
 	watcher *watcher
 	// refreshes counts the puts of the key with a TTL, and refreshed is the last that was done.
 	refreshes, refreshed int
+	session              uint64 // of those puts, or 0
 }
 
 // bystanderPrefix begins the bystander's keys. They sort after the keys that other clients list.
@@ -47,6 +48,10 @@ func (b *bystander) start() {
 	c.request, c.active = watch.Request{Key: prefix, End: kv.PrefixEnd(prefix)}, true
 	c.watchPolicy = policy.NewWatch(0)
 	c.open(b.load.pinnedOperation())
+	if b.w.plan.Load.RetryAfter > 0 {
+		open := &kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte{'b'}}
+		b.submit(open, func(a *answer) { b.session = a.result.Session })
+	}
 	b.write()
 	b.refresh()
 }
@@ -69,7 +74,7 @@ func (b *bystander) write() {
 	b.w.afterFunc(int64(plan.BystanderEvery), b.write)
 }
 
-// sendCopy sends a put that is done once more under its request key, as a proxy might. The
+// sendCopy sends a put once more in its session or under its request key, as a proxy might. The
 // copy arrives in time, so however long it waits, the reference model must not see the value twice.
 func (b *bystander) sendCopy(c *kv.Command) {
 	if !b.w.healed {
@@ -85,6 +90,16 @@ func (b *bystander) refresh() {
 	b.refreshes++
 	c, number := b.newPut("ttl"), b.refreshes
 	c.KeyTTLMillis = uint64(plan.BystanderRefreshEvery+refreshMargin) / 1_000_000
+	if b.session != 0 {
+		// The puts before the acknowledged one are past their deadline, and so are their copies.
+		open := int((b.w.plan.Clients.Deadline+b.w.plan.Load.RetryAfter)/plan.BystanderRefreshEvery) + 1
+		c.Session, c.Sequence, c.Acknowledged = b.session, uint64(number), uint64(max(0, number-open))
+		b.w.afterFunc(int64(b.w.plan.Load.RetryAfter), func() {
+			if b.refreshed < number {
+				b.sendCopy(c)
+			}
+		})
+	}
 	b.submit(c, func(a *answer) { b.checkRefresh(number, a) })
 	b.w.afterFunc(int64(plan.BystanderRefreshEvery), b.refresh)
 }

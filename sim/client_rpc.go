@@ -250,6 +250,7 @@ func (c *rpcClient) end(k *rpc, d policy.Decision, a *answer) {
 		}
 	}
 	c.w.emit(e)
+	c.w.recordTTLPromise(k, a)
 	c.leaveSlowNode(k, &d)
 	k.done(&d, a)
 }

@@ -68,6 +68,7 @@ type World struct {
 	load        *loadClient               // or nil
 	actors      []actor                   // all clients
 	resources   map[string]fencedResource // by lock
+	ttlPromises []ttlPromise
 	// quiescentTerm is the term of the last committed entry when the run began to wait only for
 	// leases to expire.
 	quiescentTerm uint64

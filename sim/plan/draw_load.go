@@ -173,6 +173,7 @@ func (d *generator) slowQuorum() {
 	third.At, third.For, third.Node = loadStart-second/2, p.Safety, Number(3)
 	d.addOperatorAction(loadStart-second, Transfer, 1)
 	p.Faults = append(p.Faults, third, slow)
+	l.RetryAfter = pick(d, 0, 700*milli, 700*milli) // a resend may join a write after half a second
 }
 
 // lastingOverload offers twice the capacity for the entire phase. Like the other neighbours, it

@@ -14,7 +14,7 @@ import (
 type Lease struct {
 	ID, TTL, Expiry uint64
 	keys            int  // the number of attached keys
-	private         bool // granted by a put with a time to live, and not named by a put since
+	Private         bool // granted by a put with a time to live, and not named by a put since
 }
 
 // Lease returns the lease with that ID, or nil.
@@ -65,11 +65,11 @@ func (st *Store) grant(id, ttl uint64) *Lease {
 // ID. h is the key's history. It returns 0 if the put would exceed the limit on leases.
 func (st *Store) grantPrivate(h *KeyHistory, ttl uint64) uint64 {
 	old := st.Lease(h.last().Item.Lease)
-	if (old == nil || !old.private) && len(st.Leases) >= int(st.Settings.Limits.Leases) {
+	if (old == nil || !old.Private) && len(st.Leases) >= int(st.Settings.Limits.Leases) {
 		return 0
 	}
 	l := st.grant(0, ttl)
-	l.private = true
+	l.Private = true
 	return l.ID
 }
 
@@ -78,8 +78,8 @@ func (st *Store) grantPrivate(h *KeyHistory, ttl uint64) uint64 {
 // the puts of the command just applied gave explicitly; those leases become ordinary ones and stay.
 func (st *Store) releasePrivateLeases(named ...uint64) {
 	st.Leases = slices.DeleteFunc(st.Leases, func(l *Lease) bool {
-		l.private = l.private && !slices.Contains(named, l.ID)
-		return l.private && l.keys == 0
+		l.Private = l.Private && !slices.Contains(named, l.ID)
+		return l.Private && l.keys == 0
 	})
 }
 

@@ -128,7 +128,7 @@ func (st *Store) writeWithRequestKey(name commandID, c *kv.Command) (kv.Result, 
 func (st *Store) replayResult(known cachedResult) kv.Result {
 	first := known.result
 	st.response = known.response
-	if l := st.Lease(first.Lease); l != nil && l.private {
+	if l := st.Lease(first.Lease); l != nil && l.Private {
 		l.Expiry = st.Settings.Millis + l.TTL
 	}
 	first.Replayed = true
