@@ -435,6 +435,48 @@ func TestASmallRefreshDoesNotWaitForLargePutsWithATTL(t *testing.T) {
 	}
 }
 
+// The refreshes are too many to be small, and keep-alives overtake them.
+func TestManyRefreshesOutlastABurst(t *testing.T) {
+	for name, burstTTLMillis := range map[string]uint64{"burst": 0, "burst with a TTL": 60_000} {
+		t.Run(name, func(t *testing.T) {
+			s := newLoadScenario(t, 10, 0)
+			refresh := func() (writes []*loadWrite) {
+				for i := range 200 {
+					c := kv.Command{Kind: kv.Put, Key: []byte{'s', byte(i)}, KeyTTLMillis: 6000}
+					c.Value = make([]byte, loadValueBytes/100)
+					writes = append(writes, s.send(&c, patientCaller))
+				}
+				return writes
+			}
+			refresh()
+			for range 40 {
+				c := kv.Command{Kind: kv.Put, Key: []byte("k"), KeyTTLMillis: burstTTLMillis}
+				c.Value = make([]byte, 2*loadValueBytes)
+				s.send(&c, patientCaller)
+			}
+			s.offer(0, 2)
+			refreshes := refresh()
+			s.offer(0, 10)
+			require.Zero(t, s.result(0, 100).patientFailed)
+			for i, w := range refreshes {
+				require.True(t, w.reply.Result.Existed, "refresh %d", i)
+			}
+		})
+	}
+}
+
+func TestAFloodOfRefreshesLeavesRoomForOtherWrites(t *testing.T) {
+	s := newLoadScenario(t, 10, 0)
+	s.sendPuts(40, loadValueBytes, patientCaller)
+	last := s.writes[len(s.writes)-1]
+	for range 800 {
+		c := kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, loadValueBytes/10), KeyTTLMillis: 6000}
+		s.send(&c, patientCaller)
+	}
+	s.offer(0, 6) // the puts alone take 4 s, and the refreshes 8 s
+	require.Equal(t, Done, last.reply.Outcome)
+}
+
 func TestASmallRefreshFindsRoomInAFullQueue(t *testing.T) {
 	s := newLoadScenario(t, 10, 0)
 	s.nodes[1].node.config.PendingBytesMax = 64 * loadValueBytes

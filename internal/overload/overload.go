@@ -26,6 +26,12 @@
 //
 // Keep-alives always overtake, and so do small puts with a TTL, which renew their key. Outside of
 // an episode, other small writes overtake once half of their timeout has passed.
+//
+// A write that overtakes advances the time by which keys expire, also for the puts with a TTL that
+// it passes. So if those are too many to be small, the oldest of them overtake too, as far as the
+// small ones leave room in their quarter of a batch. Letting all overtake would starve other
+// writes, and letting nothing pass them would starve keep-alives. Held ones stay, since their
+// callers may be about to leave.
 package overload
 
 import (
@@ -78,6 +84,10 @@ func BytesLimit(kind Kind, bytes, limit int) int {
 	}
 	return limit
 }
+
+// inTurnSizeMax is the size of the largest Refresh that overtakes in its turn although it is not
+// small. A burst of larger ones would otherwise take all turns.
+const inTurnSizeMax = 16 << 10
 
 // Write describes a queued write. Times are in nanoseconds.
 type Write struct {
@@ -146,7 +156,7 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 		room -= writes[surplus-1].Size
 	}
 	classes := t.observe(now, writes[:surplus])
-	smallRefresh, small := smallSizes(writes, batchSize/4)
+	smallRefresh, small, refreshRoom := smallSizes(writes, batchSize/4)
 	overtaking := 0
 	t.verdicts = t.verdicts[:0]
 	for i := range writes {
@@ -161,6 +171,10 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 		}
 		renews := w.Kind == Urgent || (w.Kind == Refresh && w.Size < smallRefresh)
 		overtakes := renews || (isAtRisk && w.Size < small)
+		if w.Kind == Refresh && !overtakes && v == send && w.Size <= inTurnSizeMax {
+			refreshRoom -= w.Size // also if it does not fit, so that no later one takes its turn
+			overtakes = refreshRoom >= 0
+		}
 		switch {
 		case overtakes && overtaking < OvertakingMax:
 			v = overtake
@@ -177,8 +191,8 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 
 // smallSizes returns the sizes below which a write of the kind Refresh, and any write, is small.
 // The small writes together fit into room. So a flood of writes is not small, and does not keep
-// much smaller ones from overtaking.
-func smallSizes(writes []Write, room int) (smallRefresh, small int) {
+// much smaller ones from overtaking. refreshRoom is what the small refreshes leave of room.
+func smallSizes(writes []Write, room int) (smallRefresh, small, refreshRoom int) {
 	var refreshes, all sizeHistogram
 	for i := range writes {
 		w := &writes[i]
@@ -187,7 +201,9 @@ func smallSizes(writes []Write, room int) (smallRefresh, small int) {
 			refreshes.add(w.Size)
 		}
 	}
-	return refreshes.fitsBelow(room), all.fitsBelow(room)
+	smallRefresh, refreshRoom = refreshes.fitsBelow(room)
+	small, _ = all.fitsBelow(room)
+	return smallRefresh, small, refreshRoom
 }
 
 // sizeHistogram has, at index i, the sum of the sizes that are i bits long.
@@ -195,12 +211,13 @@ type sizeHistogram [31]int
 
 func (h *sizeHistogram) add(size int) { h[min(bits.Len(uint(size)), len(h)-1)] += size }
 
-// fitsBelow returns the largest power of two such that all smaller sizes together fit into room.
-func (h *sizeHistogram) fitsBelow(room int) int {
+// fitsBelow returns the largest power of two such that all smaller sizes together fit into room,
+// and the room that they leave.
+func (h *sizeHistogram) fitsBelow(room int) (size, left int) {
 	length := 0
 	for length+1 < len(h) && h[length+1] <= room {
 		length++
 		room -= h[length]
 	}
-	return 1 << length
+	return 1 << length, room
 }
