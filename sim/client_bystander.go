@@ -101,6 +101,12 @@ func (b *bystander) refresh() {
 		})
 	}
 	b.submit(c, func(a *answer) { b.checkRefresh(number, a) })
+	for i := range b.w.plan.Load.Refreshes {
+		further := b.newPut(fmt.Sprint("ttl", i))
+		further.Value = append(further.Value, make([]byte, b.w.plan.Clients.Padding/4)...)
+		further.KeyTTLMillis = c.KeyTTLMillis
+		b.submit(further, func(*answer) {})
+	}
 	b.w.afterFunc(int64(plan.BystanderRefreshEvery), b.refresh)
 }
 

@@ -174,6 +174,9 @@ func (d *generator) slowQuorum() {
 	d.addOperatorAction(loadStart-second, Transfer, 1)
 	p.Faults = append(p.Faults, third, slow)
 	l.RetryAfter = pick(d, 0, 700*milli, 700*milli) // a resend may join a write after half a second
+	if l.Capacity == 0 && percent <= 50 {
+		l.Refreshes = 12 // they take a sixth of the capacity
+	}
 }
 
 // lastingOverload offers twice the capacity for the entire phase. Like the other neighbours, it

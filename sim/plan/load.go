@@ -35,6 +35,9 @@ type Load struct {
 	// RetryAfter makes the bystander refresh its key in a session, and send a refresh once more if
 	// it has no answer after that time.
 	RetryAfter Duration `yaml:"retry_after,omitempty"`
+	// Refreshes is how many further keys the bystander refreshes at the same times, each with a
+	// quarter of Clients.Padding. These puts may be too many to be small, so their keys may expire.
+	Refreshes int `yaml:"refreshes,omitempty"`
 	// Wait is the longest that the rates may make a padded put wait. Every put of the import must
 	// succeed, unless Wait exceeds Clients.Deadline. In that case only those must that begin
 	// OverloadRecoveryTime after For.
@@ -78,10 +81,12 @@ func (l *Load) validate(p *Plan) error {
 	case l.Every < milli || l.Burst < 1 || l.Burst > ClientsMax:
 		return fmt.Errorf("load: a burst of %d every %v; 1 to %d, and at least 1ms", l.Burst, l.Every, ClientsMax)
 	case min(l.At, l.For, l.Timeout, l.ResendAfter, l.Backoff, l.Wait, l.Lease, l.KeepAliveTime, l.CatchUp) < 0 ||
-		l.RetryAfter < 0 || min(l.Import, l.Capacity, l.LogBytes) < 0:
+		l.RetryAfter < 0 || min(l.Import, l.Refreshes, l.Capacity, l.LogBytes) < 0:
 		return fmt.Errorf("load: %+v; no field is below 0", *l)
 	case l.Import > ClientsMax:
 		return fmt.Errorf("load: an import of %d puts; up to %d", l.Import, ClientsMax)
+	case l.Refreshes > ClientsMax:
+		return fmt.Errorf("load: %d refreshes; up to %d", l.Refreshes, ClientsMax)
 	case l.Laggard != 0 && (!p.isNode(l.Laggard) || l.CatchUp == 0):
 		return fmt.Errorf("load: laggard %d; the number of a node, with a time catch_up", l.Laggard)
 	}
