@@ -127,7 +127,7 @@ func (s kvService) applyTxn(
 func (s kvService) evaluateReadOnly(
 	ctx context.Context, t *kv.Txn, q *pb.TxnRequest, serializable bool, bytes int,
 ) (*responseBuilder, *kv.TxnResponse, error) {
-	if err := s.beginRead(ctx, serializable); err != nil {
+	if err := s.beginRead(ctx, serializable, highestRevision(q)); err != nil {
 		return nil, nil, err
 	}
 	m := s.node.Machine()
@@ -158,7 +158,7 @@ func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, 
 	reads, serializable := isReadOnly(q)
 	readsEmptyStore := hasRangeAt(q, precedesStore)
 	if readsEmptyStore { // this node may not have applied the first compaction yet
-		if err := s.beginRead(ctx, serializable); err != nil {
+		if err := s.beginRead(ctx, serializable, 0); err != nil {
 			return nil, err
 		}
 	}
@@ -175,8 +175,7 @@ func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, 
 	// revision was in the future, even if the store has reached it by now. If q names both kinds of
 	// revision, either error may result. In both cases the transaction had no effect.
 	if readsEmptyStore && floor == 1 && Error(err) == rpctypes.ErrGRPCFutureRev {
-		newest := etcdRevision(s.node.Machine().Revision())
-		if !hasRangeAt(q, func(revision int64) bool { return revision > newest }) {
+		if highestRevision(q) <= etcdRevision(s.node.Machine().Revision()) {
 			err = rpctypes.ErrGRPCCompacted // the store has refused unreachableRevision
 		}
 	}

@@ -90,7 +90,7 @@ func (s maintenanceService) Defragment(context.Context, *pb.DefragmentRequest) (
 
 // HashKV returns a hash that is equal on all nodes that hold the same keys at a revision.
 func (s maintenanceService) HashKV(ctx context.Context, q *pb.HashKVRequest) (*pb.HashKVResponse, error) {
-	s.catchUp(ctx)
+	s.catchUpTo(ctx, q.Revision)
 	if err := s.checkRevision(q.Revision); err != nil {
 		return nil, err
 	}

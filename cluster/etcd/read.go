@@ -28,7 +28,7 @@ const (
 	// deferTriesMax bounds the attempts to measure or hash a range before it is compacted.
 	deferTriesMax = 3
 	// catchUpTimeout bounds how long a serializable read waits for this node to apply the writes
-	// that it has acknowledged.
+	// that it has acknowledged, and the revision that the read names.
 	catchUpTimeout = time.Second
 )
 
@@ -55,9 +55,10 @@ func kvServiceDesc() *grpc.ServiceDesc {
 }
 
 // beginRead waits until the local store is recent enough for a linearizable or a serializable read.
-func (s *service) beginRead(ctx context.Context, serializable bool) error {
+// named is the revision that the read asks for, in etcd's numbering, or 0.
+func (s *service) beginRead(ctx context.Context, serializable bool, named int64) error {
 	if serializable {
-		s.catchUp(ctx)
+		s.catchUpTo(ctx, named)
 		return nil
 	}
 	return s.node.Linearize(ctx)
@@ -67,9 +68,14 @@ func (s *service) beginRead(ctx context.Context, serializable bool) error {
 // acknowledged. An etcd member responds only after it has applied a write, and clients rely on
 // reading their writes from it. A Lockstep follower relays the leader's response, which may arrive
 // before the follower has applied the write.
-func (s *service) catchUp(ctx context.Context) {
+func (s *service) catchUp(ctx context.Context) { s.catchUpTo(ctx, 0) }
+
+// catchUpTo is catchUp for a read that names one of etcd's revisions. A client may have that
+// revision from a node that is slightly ahead, as clientv3's STM does. The wait is a read barrier,
+// so that a revision which no node has reached fails after one round trip, not after the timeout.
+func (s *service) catchUpTo(ctx context.Context, named int64) {
 	acknowledged := s.acknowledgedRevision.Load()
-	if s.node.Machine().Revision() >= acknowledged {
+	if applied := s.node.Machine().Revision(); applied >= acknowledged && etcdRevision(applied) >= named {
 		return
 	}
 	bounded, cancel := s.withTimeout(ctx, catchUpTimeout)
@@ -146,7 +152,7 @@ func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.Ran
 			return result, nil, err
 		}
 	}
-	if err := s.beginRead(ctx, q.Serializable); err != nil {
+	if err := s.beginRead(ctx, q.Serializable, q.Revision); err != nil {
 		return kv.RangeResult{}, nil, err
 	}
 	if err := s.checkRevision(q.Revision); err != nil {
@@ -233,7 +239,7 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 	if err := s.node.Permit(ctx, q); err != nil {
 		return err
 	}
-	if err := s.beginRead(ctx, q.Serializable); err != nil {
+	if err := s.beginRead(ctx, q.Serializable, q.Revision); err != nil {
 		return err
 	}
 	if err := s.checkRevision(q.Revision); err != nil {

@@ -44,6 +44,15 @@ func hasRangeAt(q *pb.TxnRequest, match func(revision int64) bool) bool {
 	return slices.ContainsFunc(q.GetSuccess(), has) || slices.ContainsFunc(q.GetFailure(), has)
 }
 
+// highestRevision returns the highest revision that a range of q names, in any branch, or 0.
+func highestRevision(q *pb.TxnRequest) (highest int64) {
+	hasRangeAt(q, func(revision int64) bool {
+		highest = max(highest, revision)
+		return false
+	})
+	return highest
+}
+
 func opsOf(branch []*pb.RequestOp, floor uint64) []kv.Op {
 	ops := make([]kv.Op, len(branch))
 	for i, op := range branch {

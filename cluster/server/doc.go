@@ -9,8 +9,9 @@
 // A client's operation becomes one Request. The server passes it to the node with Backend.Submit,
 // and the node calls its Done function from its own goroutine. Done only wakes the waiting handler.
 // For a linearizable read, the node only confirms that its state is recent enough; the handler then
-// reads Backend.Machine on its own goroutine. A stale read skips the node. A pipelined message is
-// one Submit, in which all linearizable reads share one Request.
+// reads Backend.Machine on its own goroutine. A stale read skips the node, unless it names a
+// revision that the node has not applied. A pipelined message is one Submit, in which all
+// linearizable reads share one Request.
 //
 // # Guarantees
 //

@@ -22,6 +22,9 @@ func (s *Server) beginRange(ctx context.Context, q *kvpb.RangeRequest) (kv.Range
 		return r, s.fail(ctx, f)
 	}
 	r.BytesMax = bytes
+	if q.Consistency == kvpb.Consistency_CONSISTENCY_STALE {
+		s.CatchUp(ctx, r.Revision)
+	}
 	return r, s.linearize(ctx, q.Consistency)
 }
 

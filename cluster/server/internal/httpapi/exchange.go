@@ -192,6 +192,16 @@ func (x *exchange) check(f *service.Failure) bool {
 // linearize waits until a linearizable read may be made. It returns false if it has responded.
 func (x *exchange) linearize() bool { return x.check(x.s.Linearize(x.r.Context(), x.Method)) }
 
+// beginRead waits for the consistency of a read at a revision, where 0 means the current one. It
+// returns false if it has responded.
+func (x *exchange) beginRead(stale bool, revision uint64) bool {
+	if stale {
+		x.s.CatchUp(x.r.Context(), revision)
+		return true
+	}
+	return x.linearize()
+}
+
 // execute executes a valid command that has no body. It returns false if it has responded.
 func (x *exchange) execute(command *kv.Command) (r kv.Result, ok bool) {
 	reply, f := x.s.ExecuteCommand(x.r.Context(), x.Origin, command, 0)

@@ -19,7 +19,7 @@ func (x *exchange) serveGet() {
 	c := x.s.NewCall() // only for its key buffer
 	defer c.Release()
 	key, ok := x.parseKey(c)
-	if !ok || !q.stale && !x.linearize() {
+	if !ok || !x.beginRead(q.stale, q.revision) {
 		return
 	}
 	if item, revision, found, f := x.s.GetAt(key, q.revision); x.check(f) {

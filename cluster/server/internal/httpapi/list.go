@@ -80,7 +80,7 @@ func (x *exchange) serveList() {
 		return
 	}
 	x.bytesIn = len(q.r.Key) + len(q.r.End)
-	if !x.authorizeRange(q.r.Key, q.r.End) || !x.checkNoParametersInBody() || !q.stale && !x.linearize() {
+	if !x.authorizeRange(q.r.Key, q.r.End) || !x.checkNoParametersInBody() || !x.beginRead(q.stale, q.r.Revision) {
 		return
 	}
 	l := &listReader{x: x, base64: q.base64}

@@ -3,6 +3,7 @@ package service
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
@@ -78,6 +79,20 @@ func (s *Service) ReadBarrierFor(ctx context.Context, o Origin) (index uint64, f
 	c.Kind, c.Get, c.WaitForLeader = Read, o.Method == MethodGet || o.Method == MethodHead, o.WaitForLeader
 	reply := c.submit(ctx)
 	return reply.Index, ReadFailure(&reply).WithLeader(reply.Leader)
+}
+
+// catchUpTimeout bounds the wait of CatchUp. etcd's API has the same bound.
+const catchUpTimeout = time.Second
+
+// CatchUp precedes a stale read at a revision, which the client may have from a node that is
+// slightly ahead. If this node has not reached that revision, CatchUp tries a read barrier. It
+// ignores a failure, because a stale read needs no quorum.
+func (s *Service) CatchUp(ctx context.Context, revision uint64) {
+	if revision > s.Backend.Machine().Revision() {
+		bounded, cancel := context.WithTimeout(ctx, catchUpTimeout)
+		defer cancel()
+		_, _ = s.ReadBarrier(bounded, MethodList)
+	}
 }
 
 var failFollowerRead = FailNotLeader.WithDetail(
