@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/internal/lib/etcdcaller"
 	"github.com/lockstepdb/lockstep/internal/lib/etcdrequest"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -197,6 +198,7 @@ func (c *controller) useLease() {
 		return
 	}
 	k := &etcdCall{method: "LeaseKeepAlive", requests: []any{first}}
+	k.sender = etcdcaller.Caller{IsClientv3: true, RequiresLeader: true} // as clientv3's KeepAlive
 	for range c.random.Below(6) {
 		k.requests = append(k.requests,
 			&pb.LeaseKeepAliveRequest{ID: etcdLeaseBase + c.random.Between(1, etcdrequest.Leases)})

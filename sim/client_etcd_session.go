@@ -90,6 +90,8 @@ func (c *etcdSession) useLease(lease *pb.LeaseGrantResponse) {
 func (c *etcdSession) keepAlive(lease *pb.LeaseGrantResponse) {
 	q, number := &pb.LeaseKeepAliveRequest{ID: lease.ID}, c.number
 	k := &etcdCall{method: "LeaseKeepAlive", sendsMore: true}
+	// clientv3's KeepAliveOnce and jetcd each send one of these marks, and report the first error.
+	k.sender = etcdcaller.Caller{IsClientv3: number%3 == 1, RequiresLeader: number%3 == 2}
 	// unanswered has the time at which each was sent. That is a reading of the node's wall clock,
 	// since a reading of its monotonic clock during a freeze is taken back when the freeze ends.
 	var unanswered []int64

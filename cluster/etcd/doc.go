@@ -29,7 +29,8 @@
 //
 //   - Without a leader, a call waits for server.request-timeout and fails with "no leader". So does
 //     LeaseLeases, which etcd answers locally. A call that requires a leader is refused after 1 s
-//     without one, and its open streams end after 2 s. Package etcdcaller has the rule.
+//     without one, and its open streams end after 2 s. For keep-alives of other clients than
+//     clientv3 these times are 2 s and 5 s. Package etcdcaller has the rule.
 //   - A learner serves all requests, and a follower ignores server.writes and
 //     server.follower-reads.
 //   - A request may have 4 MiB. Lease ids are positive, and a TTL is at most ten years.

@@ -126,7 +126,7 @@ func isUnavailable(err error) bool { return status.Code(Error(err)) == codes.Una
 func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.CancelCauseFunc,
 	stream pb.Lease_LeaseKeepAliveServer, renewals chan<- *renewal) error {
 	// The retries end, so that no client is trapped on a node that is cut off.
-	timeout := retryTimeoutOf(etcdcaller.FromContext(ctx), etcdRequestTimeout)
+	timeout := retryTimeoutOf(etcdcaller.FromContext(ctx).ResumesKeepAlives(), etcdRequestTimeout)
 	for {
 		q, err := stream.Recv()
 		if errors.Is(err, io.EOF) {

@@ -2,13 +2,19 @@ package etcd
 
 import (
 	"context"
+	"io"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/parts"
@@ -73,6 +79,49 @@ func TestAStreamOfKeepAlivesEndsAtAnyUnavailableOne(t *testing.T) {
 	n.requests <- 2
 	err := leaseService{service: &service{node: n}}.LeaseKeepAlive(n)
 	require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader)
+}
+
+// electingNode has no leader until a time. Its client sends one keep-alive, and then ends its side.
+type electingNode struct {
+	deposedNode
+	until time.Time
+}
+
+func (n electingNode) Recv() (*pb.LeaseKeepAliveRequest, error) {
+	if len(n.requests) == 0 {
+		return nil, io.EOF
+	}
+	return n.deposedNode.Recv()
+}
+
+func (n electingNode) Propose(context.Context, *kv.Command, int) (cluster.Reply, error) {
+	if time.Now().Before(n.until) {
+		refusal, _ := status.New(codes.Unavailable, "").WithDetails(&errdetails.ErrorInfo{Reason: "NO_LEADER"})
+		return cluster.Reply{}, refusal.Err()
+	}
+	return cluster.Reply{}, nil
+}
+
+func TestOnlyAKeepAliveThatIsResumedFailsEarly(t *testing.T) {
+	t.Parallel()
+	version := []string{rpctypes.MetadataClientAPIVersionKey, "3.7"}
+	leader := []string{rpctypes.MetadataRequireLeaderKey, rpctypes.MetadataHasLeader}
+	synctest.Test(t, func(t *testing.T) {
+		renew := func(outage time.Duration, headers []string) error {
+			ctx := metadata.NewIncomingContext(t.Context(), metadata.Pairs(headers...))
+			n := electingNode{
+				deposedNode{storeNode: newStoreNode(t), ctx: ctx, requests: make(chan int64, 1)},
+				time.Now().Add(outage),
+			}
+			n.requests <- 1
+			return Error(leaseService{service: &service{node: n}}.LeaseKeepAlive(n))
+		}
+		for name, headers := range map[string][]string{"plain": nil, "KeepAliveOnce": version, "jetcd": leader} {
+			require.NoError(t, renew(7*time.Second, headers), name)
+			require.ErrorIs(t, renew(9*time.Second, headers), rpctypes.ErrGRPCNoLeader, name)
+		}
+		require.ErrorIs(t, renew(time.Millisecond, append(version, leader...)), rpctypes.ErrGRPCNoLeader, "KeepAlive")
+	})
 }
 
 // permittingNode lets the caller read every lease and key.

@@ -10,7 +10,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
-	"github.com/lockstepdb/lockstep/internal/lib/etcdcaller"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -57,8 +56,8 @@ func (s *service) retry(ctx context.Context, timeout time.Duration, step func() 
 
 // retryTimeoutOf returns the timeout of retry for a step of a stream. It is 0 for a caller that
 // resumes the stream, because another node may serve that at once.
-func retryTimeoutOf(c etcdcaller.Caller, timeout time.Duration) time.Duration {
-	if !c.StaysOnNode() {
+func retryTimeoutOf(resumes bool, timeout time.Duration) time.Duration {
+	if resumes {
 		return 0
 	}
 	return timeout

@@ -128,7 +128,7 @@ func (w *watchStream) create(q *pb.WatchCreateRequest) {
 	ctx, cancel := context.WithCancel(w.ctx)
 	var changes Watcher
 	var after uint64
-	err := w.retry(ctx, retryTimeoutOf(w.caller, noTimeout), func() (err error) {
+	err := w.retry(ctx, retryTimeoutOf(!w.caller.StaysOnNode(), noTimeout), func() (err error) {
 		changes, after, err = w.subscribe(ctx, q)
 		return err
 	})

@@ -147,7 +147,7 @@ func TestEtcdStreamsThatRequireALeader(t *testing.T) {
 	m := g.follower()
 	c := m.etcd()
 	ctx := testContext(t)
-	keepAlives, err := c.LeaseKeepAlive(requiringLeader(ctx))
+	keepAlives, err := c.LeaseKeepAlive(requiringLeader(asClientv3(ctx)))
 	require.NoError(t, err)
 	strict, err := c.Watch(requiringLeader(ctx))
 	require.NoError(t, err)

@@ -14,7 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
-// These tests use clients that never reopen a stream or repeat a call, unlike clientv3.
+// These tests use clients that never reopen a stream or repeat a call, unlike clientv3's KeepAlive.
 
 // renewThrough sends keep-alives on one stream, and calls outage while they wait. Each must
 // succeed, unless the stream has lasted as long as on etcd. The result is the stream's error.

@@ -55,10 +55,11 @@ func (m *member) keepAlive(lease uint64) (etcd codes.Code, httpStatus int) {
 	return m.keepAliveThroughEtcd(lease), <-overHTTP
 }
 
-// keepAliveThroughEtcd acts as clientv3. It sends the token "a", which a node without an access
-// list ignores.
+// keepAliveThroughEtcd acts as clientv3's KeepAlive. It sends the token "a", which a node without
+// an access list ignores.
 func (m *member) keepAliveThroughEtcd(lease uint64) codes.Code {
-	ctx := metadata.AppendToOutgoingContext(asClientv3(testContext(m.t)), rpctypes.TokenFieldNameGRPC, "a")
+	ctx := requiringLeader(asClientv3(testContext(m.t)))
+	ctx = metadata.AppendToOutgoingContext(ctx, rpctypes.TokenFieldNameGRPC, "a")
 	stream, err := m.etcd().LeaseKeepAlive(withoutDeadline{ctx})
 	require.NoError(m.t, err)
 	require.NoError(m.t, stream.Send(&pb.LeaseKeepAliveRequest{ID: int64(lease)}))

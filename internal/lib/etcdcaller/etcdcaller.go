@@ -4,6 +4,7 @@
 // An early error moves a client from a node that is cut off to one that works. But many clients
 // never repeat a call or reopen a stream: etcd's C++ library then loses its lock without an error.
 // So only a client that is known to resume a call, or that asks for a leader, gets an early error.
+// For a keep-alive, asking for a leader is not enough: jetcd always does, and reports each error.
 package etcdcaller
 
 import (
@@ -34,9 +35,14 @@ func FromContext(ctx context.Context) Caller {
 	return FromMetadata(md)
 }
 
-// StaysOnNode reports whether the caller's watches and keep-alives must outlast a time in which the
-// node has no leader or lags.
+// StaysOnNode reports whether the caller's watches must outlast a time in which the node has no
+// leader or lags.
 func (c Caller) StaysOnNode() bool { return !c.IsClientv3 && !c.RequiresLeader }
+
+// ResumesKeepAlives reports whether the caller opens another stream of keep-alives after an error,
+// without reporting it. Only clientv3's KeepAlive is known to do so, and it always requires a
+// leader. Its KeepAliveOnce does not, and returns the first error.
+func (c Caller) ResumesKeepAlives() bool { return c.IsClientv3 && c.RequiresLeader }
 
 // Repeats reports whether the caller repeats a unary method, such as "Range", on its next endpoint
 // after UNAVAILABLE. clientv3 repeats no put, delete or transaction, not even one that only reads.
@@ -55,7 +61,7 @@ func (c Caller) WaitsForLeader(method string) bool {
 	case "Watch": // a watch that stays needs no quorum, and a wait would hold up its stream
 		return false
 	case "LeaseKeepAlive":
-		return c.StaysOnNode()
+		return !c.ResumesKeepAlives()
 	case "Lock", "Campaign": // as in etcd, a leader is required only when the call arrives
 		return true
 	}

@@ -17,6 +17,14 @@ import (
 // longer than a new call waits, because clientv3 cancels all watches of a stream that ends.
 const leaderlessStreamMax = 2 * time.Second
 
+// An etcd member with default settings notices the loss of its leader within etcdNoticeMax, and
+// until then accepts streams with the require-leader flag. It ends them within etcdStreamMax of
+// that loss. Keep-alives that their client does not resume get the same times.
+const (
+	etcdNoticeMax = 2 * time.Second
+	etcdStreamMax = etcdNoticeMax + 3*time.Second
+)
+
 // noLeaderDelay delays the refusal of a call that clientv3 repeats. clientv3 gives up after 100
 // attempts, which would otherwise take less than 3 s, and so not outlast a short outage.
 const noLeaderDelay = 100 * time.Millisecond
@@ -76,41 +84,49 @@ func (s *Server) checkLeader(c *callState) error {
 func (s *Server) interceptEtcdStream(
 	impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler,
 ) error {
-	switch c := callOf(stream.Context()); {
+	c := callOf(stream.Context())
+	switch {
 	case c == nil: // a method that does not exist
 		return handle(impl, stream)
 	case !c.etcdCaller().RequiresLeader:
 		return s.interceptStream(impl, stream, info, handle)
 	}
 	return s.interceptStream(impl, stream, info, func(impl any, stream grpc.ServerStream) error {
-		return s.handleWhileLeaderKnown(impl, stream, handle)
+		return s.handleWhileLeaderKnown(c, s.checkLeader, func() error {
+			return s.handleWithRecovery(impl, stream, handle)
+		})
 	})
 }
 
 // handleWhileLeaderKnown runs a stream's handler. It checks for a leader before, and again whenever
 // the node has not been ready for leaderlessStreamMax. If a check fails it ends the stream, which
-// in turn ends the handler.
-func (s *Server) handleWhileLeaderKnown(impl any, stream grpc.ServerStream, handle grpc.StreamHandler) error {
-	c := callOf(stream.Context())
-	if err := s.checkLeader(c); err != nil {
-		return err
-	}
-	ended := make(chan error, 1)
-	go func() { ended <- s.handleWithRecovery(impl, stream, handle) }()
+// in turn ends the handler. Keep-alives that are not resumed are checked later, as on etcd.
+func (s *Server) handleWhileLeaderKnown(c *callState, check func(*callState) error, handle func() error) error {
 	s.readiness.subscribe()
 	defer s.readiness.unsubscribe()
+	refuseAfter, endAfter := time.Duration(0), leaderlessStreamMax
+	if c.method == service.MethodKeepAlive && !c.etcdCaller().ResumesKeepAlives() {
+		refuseAfter, endAfter = etcdNoticeMax, etcdStreamMax
+	}
+	if s.readiness.unreadyFor() >= refuseAfter {
+		if err := check(c); err != nil {
+			return err
+		}
+	}
+	ended := make(chan error, 1)
+	go func() { ended <- handle() }()
 	for {
 		var due <-chan time.Time
 		ready, changed := s.readiness.check()
 		if !ready {
-			due = time.After(leaderlessStreamMax)
+			due = time.After(endAfter)
 		}
 		select {
 		case err := <-ended:
 			return err
 		case <-changed:
 		case <-due:
-			if err := s.checkLeader(c); err != nil {
+			if err := check(c); err != nil {
 				return err
 			}
 		}

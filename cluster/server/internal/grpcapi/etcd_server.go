@@ -45,6 +45,8 @@ const firstReadinessInterval = 20 * time.Millisecond
 // retry a refused write on another node. So while one node of three recovers, a third of the writes
 // would fail.
 func (s *Server) ServeEtcd(g *grpc.Server, l net.Listener) error {
+	s.readiness.subscribe() // so that a new stream finds out how long an outage has lasted
+	defer s.readiness.unsubscribe()
 	for !s.wasReady() && !s.IsDraining() {
 		time.Sleep(firstReadinessInterval)
 	}

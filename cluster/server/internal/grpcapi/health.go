@@ -26,6 +26,7 @@ type readinessMonitor struct {
 	mu          sync.Mutex
 	subscribers int
 	wasReady    bool
+	since       time.Time     // the last change, or the start of the polling
 	changed     chan struct{} // closed at the next change
 	stop        chan struct{} // closed when the last subscriber leaves
 }
@@ -38,6 +39,7 @@ func (r *readinessMonitor) subscribe() {
 		return
 	}
 	r.wasReady, r.changed, r.stop = r.isReady(), make(chan struct{}), make(chan struct{})
+	r.since = time.Now()
 	go r.poll(r.stop)
 }
 
@@ -67,11 +69,21 @@ func (r *readinessMonitor) check() (ready bool, changed <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if now := r.isReady(); now != r.wasReady {
-		r.wasReady = now
+		r.wasReady, r.since = now, time.Now()
 		close(r.changed)
 		r.changed = make(chan struct{})
 	}
 	return r.wasReady, r.changed
+}
+
+// unreadyFor returns for how long the polling has found the node not ready.
+func (r *readinessMonitor) unreadyFor() time.Duration {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.wasReady {
+		return 0
+	}
+	return time.Since(r.since)
 }
 
 // healthService implements grpc.health.v1 from the node's current readiness. gRPC's own
