@@ -31,6 +31,8 @@
 //     LeaseLeases, which etcd answers locally. A call that requires a leader is refused after 1 s
 //     without one, and its open streams end after 2 s. For keep-alives of other clients than
 //     clientv3 these times are 2 s and 5 s. Package etcdcaller has the rule.
+//   - A node that holds very many calls delays each refusal of clientv3's reads by only 100 ms, so
+//     they give up after about 11 s without a leader.
 //   - A learner serves all requests, and a follower ignores server.writes and
 //     server.follower-reads.
 //   - A request may have 4 MiB. Lease ids are positive, and a TTL is at most ten years.

@@ -133,9 +133,10 @@ func TestOtherClientsWaitForALeaderWhereClientv3DoesNot(t *testing.T) {
 // If these waited, a node that is cut off would hold a third of a client's reads.
 func TestCallsThatClientv3RepeatsDoNotWaitForALeader(t *testing.T) {
 	_, c := withoutQuorum(t, withoutRequestTimeout)
-	calls, began := repeatedCalls(asClientv3(testContext(t)), c), time.Now()
-	for name, call := range calls {
-		require.ErrorIs(t, call(), rpctypes.ErrGRPCNoLeader, name)
+	calls, began := repeatedCalls(t.Context(), c), time.Now()
+	for name := range calls {
+		// Calls with one deadline would look like attempts of one call, whose delay grows.
+		require.ErrorIs(t, repeatedCalls(asClientv3(testContext(t)), c)[name](), rpctypes.ErrGRPCNoLeader, name)
 	}
 	// Load can only add to this time.
 	require.GreaterOrEqual(t, 100*time.Since(began)/time.Duration(len(calls)), 10*time.Second,

@@ -3,7 +3,6 @@ package grpcapi
 import (
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/internal/lib/etcdcaller"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
@@ -25,27 +24,11 @@ const (
 	etcdStreamMax = etcdNoticeMax + 3*time.Second
 )
 
-// noLeaderDelay delays the refusal of a call that clientv3 repeats. clientv3 gives up after 100
-// attempts, which would otherwise take less than 3 s, and so not outlast a short outage.
-const noLeaderDelay = 100 * time.Millisecond
-
 func (c *callState) etcdCaller() etcdcaller.Caller { return etcdcaller.FromMetadata(c.headers) }
 
 // waitsForLeader reports whether the call's writes and reads wait for a leader until their timeout.
 func (c *callState) waitsForLeader() bool {
 	return c.transport == service.OverEtcd && c.etcdCaller().WaitsForLeader(c.methodName)
-}
-
-// delayRefusal waits for noLeaderDelay if err refuses a repeated call for want of a leader.
-func (c *callState) delayRefusal(err error) {
-	if err == nil || !c.etcdCaller().Repeats(c.methodName) || etcd.Error(err) != rpctypes.ErrGRPCNoLeader {
-		return
-	}
-	select {
-	case <-time.After(noLeaderDelay):
-	case <-c.Done():
-	case <-c.s.Draining:
-	}
 }
 
 // awaitFirstReadiness refuses a call of the gateway on a node that has not been ready since its

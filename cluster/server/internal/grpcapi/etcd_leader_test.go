@@ -69,17 +69,3 @@ func TestWhenStreamsThatRequireALeaderEnd(t *testing.T) {
 		})
 	}
 }
-
-func TestOnlyRefusalsOfRepeatedCallsAreDelayed(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		delays := map[string]time.Duration{"Range": noLeaderDelay, "Put": 0}
-		clientv3 := metadata.Pairs(rpctypes.MetadataClientAPIVersionKey, "3.7")
-		for method, want := range delays {
-			s := &Server{Service: &service.Service{}}
-			c := &callState{Context: t.Context(), s: s, methodName: method, headers: clientv3}
-			began := time.Now()
-			c.delayRefusal(rpctypes.ErrGRPCNoLeader)
-			require.Equal(t, want, time.Since(began), method)
-		}
-	})
-}

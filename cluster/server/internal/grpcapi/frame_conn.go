@@ -79,6 +79,8 @@ type frameConn struct {
 	closed    bool
 	idleTimer *time.Timer // closes the connection if unused; see closeUnlessUsed
 	idleSince int64       // value of callsOpened when idleTimer was last set
+	// longestRefused is the most time that a call had left when it was refused; see refusalDelay.
+	longestRefused time.Duration
 }
 
 const (
