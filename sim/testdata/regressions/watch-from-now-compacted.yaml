@@ -1,7 +1,7 @@
 # A restarted node replays its log, and compacts past an etcd watch from now before it confirms it.
 # The watch ended as compacted, with an oldest revision before the one at which it had begun.
 version: 1
-seed: 205071446
+seed: 458600581
 profile: standard
 nodes: 3
 safety: 16s
@@ -86,7 +86,7 @@ clients:
   doubling: true
   watchers: 3
   controllers: 2
-  etcd_watchers: 2
+  etcd_watchers: 8
   etcd_sessions: 3
 etcd:
   reads: true
@@ -113,7 +113,7 @@ faults:
   - {at: 6.761557s, for: 217.183ms, do: crash, node: follower}
   - {at: 6.787841s, for: 370.211ms, do: client-dies, client: 6}
   - {at: 7.176006s, for: 5.776921s, do: crash-at, node: leader, op: sync, nth: 5}
-  - {at: 8.904914s, for: 2.628581s, do: crash-all}
+  - {at: 8.713383s, for: 1.258562s, do: crash-all}
   - {at: 10.680555s, for: 408.349ms, do: client-dies, client: 5}
 operations:
   - {at: 73.693ms, client: 8, do: list, key: k2, number: 10}
