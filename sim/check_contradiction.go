@@ -94,9 +94,10 @@ func (c *contradictionChecker) checkStep(p *process, commit uint64, events []clu
 		w.fail("contradiction", "n%d gives up its committed entry %d for another log", p.number, at)
 	}
 	// In a term that has had two leaders, raft takes an uncommitted entry for the other leader's,
-	// and acknowledges it. The nodes notice that only from a report after the commit.
+	// and acknowledges it, also in response to a snapshot that ends with it. The nodes notice that
+	// only from a report after the commit.
 	for i := range events {
-		if m := events[i].Message; m.GetType() == raftpb.MsgApp {
+		if m := events[i].Message; m.GetType() == raftpb.MsgApp || m.GetType() == raftpb.MsgSnap {
 			l := w.process(m.GetFrom())
 			if at := l.fork + p.fork; min(l.fork, p.fork) == 0 && commit < at && at <= p.node.Marks().Last {
 				p.mistakenAt = at
