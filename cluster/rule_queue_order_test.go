@@ -1,7 +1,9 @@
 package cluster
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	"github.com/lockstepdb/lockstep/internal/overload"
 	"github.com/lockstepdb/lockstep/kv"
@@ -463,6 +465,15 @@ func TestManyRefreshesOutlastABurst(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestManyRefreshesDoNotExpireTheKeyOfALargeOne(t *testing.T) {
+	writes := []overload.Write{{Size: 1 << 20}, {Kind: overload.Refresh, Size: 100 << 10}}
+	writes = append(writes, slices.Repeat([]overload.Write{{Kind: overload.Refresh, Size: 1 << 10}}, 500)...)
+	for i := range writes {
+		writes[i].Timeout = int64(10 * time.Second)
+	}
+	require.True(t, slices.IsSorted(new(overload.Triage).Next(0, writes, 1<<20)), "no write overtakes")
 }
 
 func TestAFloodOfRefreshesLeavesRoomForOtherWrites(t *testing.T) {

@@ -31,7 +31,8 @@
 // it passes. So if those are too many to be small, the oldest of them overtake too, as far as the
 // small ones leave room in their quarter of a batch. Letting all overtake would starve other
 // writes, and letting nothing pass them would starve keep-alives. Held ones stay, since their
-// callers may be about to leave.
+// callers may be about to leave. They pass a large put with a TTL only if a keep-alive or a small
+// put with a TTL passes it anyway.
 package overload
 
 import (
@@ -157,6 +158,8 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 	}
 	classes := t.observe(now, writes[:surplus])
 	smallRefresh, small, refreshRoom := smallSizes(writes, batchSize/4)
+	renews := func(w Write) bool { return w.Kind == Urgent || (w.Kind == Refresh && w.Size < smallRefresh) }
+	hasRenewal := slices.ContainsFunc(writes, renews)
 	overtaking := 0
 	t.verdicts = t.verdicts[:0]
 	for i := range writes {
@@ -169,11 +172,14 @@ func (t *Triage) judge(now int64, writes []Write, batchSize int) []verdict {
 				v, isAtRisk = max(v, c.judge(now, w)), true
 			}
 		}
-		renews := w.Kind == Urgent || (w.Kind == Refresh && w.Size < smallRefresh)
-		overtakes := renews || (isAtRisk && w.Size < small)
-		if w.Kind == Refresh && !overtakes && v == send && w.Size <= inTurnSizeMax {
+		overtakes := renews(*w) || (isAtRisk && w.Size < small)
+		switch {
+		case w.Kind != Refresh || overtakes || v != send:
+		case w.Size <= inTurnSizeMax:
 			refreshRoom -= w.Size // also if it does not fit, so that no later one takes its turn
 			overtakes = refreshRoom >= 0
+		case !hasRenewal:
+			refreshRoom = 0 // its key expires only if a later write passes it
 		}
 		switch {
 		case overtakes && overtaking < OvertakingMax:
