@@ -16,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/workloads"
 )
 
@@ -56,6 +57,7 @@ func newSimulation(s *setup) (*simulation, error) {
 	sim.clients = workloads.New(workloads.Cluster{
 		Network: sim.Network, Nodes: places, Config: s.config, Security: security, Logf: log.printf,
 		Seed: s.seed, Status: sim.status, MarkFailure: log.markFailure, Revisions: sim.revisions,
+		Process:     func(node int) simrt.Process { return sim.machines[node].process.Load().id },
 		SmallLimits: s.tight, SmallQueues: s.hasSmallQueues(), SmallReadBudget: s.knobs.TxnReadBytes != 0,
 	}, s.workloads)
 	log.printf("%v; workloads %v", s, s.workloads)

@@ -23,7 +23,7 @@ const (
 	callInterval = 25 * time.Millisecond
 	clientDelay  = 50 * time.Millisecond
 	// Calls must succeed from settleTime after the outage, which is checked for checkedTime.
-	settleTime  = 6 * time.Second
+	settleTime  = 8 * time.Second
 	checkedTime = 2 * time.Second
 	// No call can succeed within hopelessTimeout. briefTimeout allows three ordinary commits, but
 	// not the slowest ones, and is too short for a single call to suspect its node.
@@ -35,7 +35,7 @@ const (
 const (
 	noQuorum    = "a loss of the quorum"
 	noNodes     = "refused connections"
-	silentNode  = "the silence of its node"
+	frozenNode  = "a freeze of its node"
 	lostSession = "the loss of its session"
 )
 
@@ -53,19 +53,16 @@ func (o clientOutage) String() string {
 		o.kind, o.length, o.startsIn, o.timeouts, o.maxInFlight)
 }
 
-func (c *Clients) drawClientOutage(r *rand.Rand) clientOutage {
-	kinds := []string{noQuorum, noNodes, lostSession}
-	if c.Config.Server.Writes == "forward" && c.Config.Server.FollowerReads {
-		kinds = append(kinds, silentNode) // otherwise the other nodes redirect the client to that one
-	}
-	o := clientOutage{kind: draw(r, kinds...), length: 3 * time.Second, maxInFlight: draw(r, 0, 24)}
+func drawClientOutage(r *rand.Rand) clientOutage {
+	o := clientOutage{kind: draw(r, noQuorum, noNodes, lostSession, frozenNode), length: 3 * time.Second}
+	o.maxInFlight = draw(r, 0, 24)
 	o.startsIn = o.kind != lostSession && draw(r, false, true, true)
 	o.timeouts = draw(r, []time.Duration{0}, []time.Duration{answerMax}, []time.Duration{briefTimeout},
 		[]time.Duration{hopelessTimeout, briefTimeout, 0, time.Minute},
 		[]time.Duration{hopelessTimeout, hopelessTimeout, hopelessTimeout, answerMax})
 	switch {
-	case o.kind == silentNode:
-		o.length = 0 // the node stays silent, but the others serve from the start
+	case o.kind == frozenNode:
+		o.length = 0 // the node stays frozen, but the others soon serve
 		if draw(r, false, true, true) {
 			o.startsIn, o.timeouts = false, []time.Duration{briefTimeout} // the hardest case
 		}
@@ -92,7 +89,7 @@ func (c *Clients) checkClientRecovery(r *rand.Rand) {
 	if c.SmallLimits || c.SmallQueues {
 		return // the cluster may refuse this load
 	}
-	o, node := c.drawClientOutage(r), c.awaitLeader(recoveryCheck)
+	o, node := drawClientOutage(r), c.awaitLeader(recoveryCheck)
 	c.Logf("client recovery: %v", o)
 	before := c.openSession(r)
 	config := c.goConfig(allAddresses, node)
@@ -112,7 +109,8 @@ func (c *Clients) checkClientRecovery(r *rand.Rand) {
 		go start()
 		time.Sleep(time.Second)
 	}
-	c.setClientWeather(c.weatherOf(o, node))
+	c.setClientWeather(c.weatherOf(o.kind))
+	c.Network.Pause(c.Process(node), o.kind == frozenNode)
 	sessionsNeeded := uint64(1)
 	if o.kind == lostSession {
 		sessionsNeeded++
@@ -122,15 +120,16 @@ func (c *Clients) checkClientRecovery(r *rand.Rand) {
 		go start()
 	}
 	time.Sleep(o.length)
-	if o.kind != silentNode {
-		c.setClientWeather(network.Weather{})
+	c.setClientWeather(network.Weather{})
+	if o.kind != frozenNode {
+		c.awaitLeader(recoveryCheck)
 	}
-	c.awaitLeader(recoveryCheck)
 	settled := time.Now().Add(settleTime)
 	time.Sleep(settleTime + checkedTime)
 	stop()
 	calls := <-result
 	_ = c.Network.Set(nil)
+	c.Network.Pause(c.Process(node), false)
 
 	c.checkCallsSucceed(o, calls, settled)
 	if opened := c.openSession(r) - before - 1; opened > sessionsNeeded && !c.hasFailed() {
@@ -139,20 +138,17 @@ func (c *Clients) checkClientRecovery(r *rand.Rand) {
 	c.checkPutsApplied(o, g, calls)
 }
 
-// weatherOf returns the faults of an outage. The client uses the given node.
-func (c *Clients) weatherOf(o clientOutage, node int) network.Weather {
+// weatherOf returns the faults that a kind of outage causes on the links.
+func (c *Clients) weatherOf(kind string) network.Weather {
 	weather := network.Weather{}
-	for n := 1; n <= len(c.Nodes); n++ {
-		switch {
-		case o.kind == noQuorum:
-			for _, l := range c.linksFrom(n) {
+	for node := 1; node <= len(c.Nodes); node++ {
+		switch kind {
+		case noQuorum:
+			for _, l := range c.linksFrom(node) {
 				weather.Add(l, network.Condition{Cut: true})
 			}
-		case o.kind != silentNode:
-			// This also loses the responses to the last puts of a lost session.
-			weather.Both(network.Clients, n, network.Condition{Refuse: true})
-		case n == node:
-			weather.Both(network.Clients, n, network.Condition{Cut: true})
+		case noNodes, lostSession: // the last puts of a lost session also lose their responses
+			weather.Both(network.Clients, node, network.Condition{Refuse: true})
 		}
 	}
 	return weather

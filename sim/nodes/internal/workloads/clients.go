@@ -100,7 +100,7 @@ var conditions = []workload{
 	{name: "partial-fault", percent: 40},
 	{name: "holder-faults", percent: 50},
 	{name: "client-mtu", percent: 15},
-	{name: "client-recovery", percent: 100},
+	{name: "client-recovery", percent: 100}, // only the third without small limits can run it
 }
 
 // Draw returns the names of random workloads for a cluster with or without TLS and an access list.
@@ -147,6 +147,8 @@ type Cluster struct {
 	Revisions func() (newest, floor uint64)
 	// Status returns that of a node's latest process, or the zero value before it serves.
 	Status func(node int) cluster.Status
+	// Process returns a node's latest process.
+	Process func(node int) simrt.Process
 	// MarkFailure marks the moment of a violation in the log, and returns its message.
 	MarkFailure func(at time.Time, check, text string) string
 }
