@@ -123,8 +123,7 @@ func (c *Client) handleDone(now int64, random uint64, op *Operation, a *Answer) 
 	}
 	c.session = newSession(a.Session, a.Window)
 	c.nonce.drawn = false
-	c.opener, op.opening = nil, false
-	c.openRefusal, c.needSequence.byDeadline = ReasonNone, nil
+	c.opener, op.opening, c.openRefusal = nil, false, ReasonNone
 	return c.proceed(now, random, op)
 }
 

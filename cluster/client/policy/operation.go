@@ -78,7 +78,6 @@ type Operation struct {
 
 	list           *queue
 	previous, next *Operation
-	heapIndex      int // in list.byDeadline
 	// hurried is true if the operation was parked after one with a longer timeout: see backlog.
 	hurried bool
 }

@@ -264,7 +264,7 @@ func (c *Client) Ready() *Operation {
 // Under steady traffic the oldest write is always about to expire, so it could never open the
 // session. The newest may have a short timeout, and would starve the patient ones.
 func (c *Client) nextWrite() *Operation {
-	if c.session.id == 0 {
+	if c.session.id == 0 && c.opener == nil {
 		return c.needSequence.mostPatient()
 	}
 	return c.backlog.next(&c.needSequence)

@@ -324,7 +324,6 @@ func TestOutcomesAreTrue(t *testing.T) {
 		require.Zero(t, w.client.waiting.length+w.client.needSequence.length, "nobody is left parked")
 		require.Nil(t, w.client.opener)
 		require.Zero(t, w.client.waiting.hurried+w.client.needSequence.hurried)
-		require.Empty(t, w.client.needSequence.byDeadline)
 		require.Equal(t, w.client.session.next, w.client.session.floor, "numbers are given back")
 	})
 }

@@ -1,6 +1,9 @@
 package policy
 
-import "container/heap"
+// searchedMax bounds the search of mostPatient, which repeats for each operation if a program
+// cancels all of them. If the cluster can carry the load, fewer writes begin during one commit, so
+// those with too little time to open a session can't hide a patient one.
+const searchedMax = 1024
 
 // queue is a list of the operations that wait until they may be sent, oldest first. The links are
 // in the operations, so that a cancelled operation is removed in constant time and queueing
@@ -10,9 +13,6 @@ type queue struct {
 	length      int
 	hurried     int  // number of operations with Operation.hurried
 	tookFirst   bool // the last operation that left for an attempt was the oldest
-	// byDeadline is either empty or holds all operations. mostPatient fills it, so that the other
-	// methods pay for it only while a session is being opened.
-	byDeadline deadlineHeap
 }
 
 // park appends the operation to the queue, and returns the Decision that tells the caller to wait
@@ -30,9 +30,6 @@ func park(q *queue, op *Operation) Decision {
 	op.hurried = op.isLessPatientThan(q.first)
 	if op.hurried {
 		q.hurried++
-	}
-	if len(q.byDeadline) > 0 {
-		heap.Push(&q.byDeadline, op)
 	}
 	return Decision{Action: Park}
 }
@@ -53,45 +50,16 @@ func (q *queue) remove(op *Operation) {
 	if op.hurried {
 		q.hurried--
 	}
-	if len(q.byDeadline) > 0 {
-		heap.Remove(&q.byDeadline, op.heapIndex)
-	}
 }
 
-// mostPatient returns the operation with the most time left, or nil if the queue is empty. A scan
-// of the list would take quadratic time when a program cancels all its calls, newest first.
+// mostPatient returns the operation with the most time left among the oldest one and the newest
+// searchedMax, or nil if the queue is empty.
 func (q *queue) mostPatient() *Operation {
-	if q.length == 0 {
-		return nil
-	}
-	if len(q.byDeadline) == 0 {
-		for op := q.first; op != nil; op = op.next {
-			heap.Push(&q.byDeadline, op)
+	best := q.first
+	for op, n := q.last, 0; op != nil && n < searchedMax; op, n = op.previous, n+1 {
+		if op.expiresAt() > best.expiresAt() {
+			best = op
 		}
 	}
-	return q.byDeadline[0]
-}
-
-// deadlineHeap implements heap.Interface, with the latest deadline on top.
-type deadlineHeap []*Operation
-
-func (h deadlineHeap) Len() int           { return len(h) }
-func (h deadlineHeap) Less(i, j int) bool { return h[i].expiresAt() > h[j].expiresAt() }
-
-func (h deadlineHeap) Swap(i, j int) {
-	h[i], h[j] = h[j], h[i]
-	h[i].heapIndex, h[j].heapIndex = i, j
-}
-
-func (h *deadlineHeap) Push(x any) {
-	op := x.(*Operation)
-	op.heapIndex = len(*h)
-	*h = append(*h, op)
-}
-
-func (h *deadlineHeap) Pop() any {
-	last := len(*h) - 1
-	op := (*h)[last]
-	(*h)[last], *h = nil, (*h)[:last]
-	return op
+	return best
 }

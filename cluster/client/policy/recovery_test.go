@@ -172,6 +172,21 @@ func TestShortDeadlinesDoNotStarveAPatientWrite(t *testing.T) {
 	}
 }
 
+func TestAFloodOfShortDeadlinesDoesNotHideAPatientWrite(t *testing.T) {
+	s := newSteadyTraffic(t, 4096, 1024)
+	var patient *timedCall
+	for s.now < 5*commitTime {
+		if s.now == commitTime {
+			patient = s.start(Write, 10*second)
+		}
+		for range 2 * searchedMax {
+			s.start(Write, commitTime/2)
+		}
+		s.tick()
+	}
+	require.Equal(t, Done, patient.decision.Outcome)
+}
+
 func TestWritesThatWaitForTheSessionDelayNoRead(t *testing.T) {
 	s := newSteadyTraffic(t, 2, 1)
 	for range 100 {
