@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/internal/lib/tokenhook"
@@ -28,19 +29,24 @@ func (t currentToken) GetRequestMetadata(ctx context.Context, _ ...string) (map[
 
 func (currentToken) RequireTransportSecurity() bool { return false } // like bearerToken
 
-// changeToken makes the client use another token, unless a node refuses it. A refusal would end
-// watches, and nodes load a new access list at different times. An unreachable node does not
-// prevent the change, since it may come back with a list that has only the new token.
+// changeToken makes the client use another token, if a node accepts it and none refuses it. A
+// refusal would end watches, and nodes load a new access list at different times.
 func (c *Client) changeToken(token string) error {
 	next := newBearerToken(token)
 	trial := context.WithValue(c.identity.Load().attach(c.context), trialTokenKey{}, next)
 	c.mu.Lock()
 	nodes := c.nodes
 	c.mu.Unlock()
+	isAccepted := false
 	for _, n := range nodes {
-		if _, err := n.members(trial, c.config.AttemptTimeout); status.Code(err) == codes.Unauthenticated {
+		_, err := n.members(trial, c.config.AttemptTimeout)
+		if status.Code(err) == codes.Unauthenticated {
 			return fmt.Errorf("%s does not know the new token: add it to the access list of every node", n.address)
 		}
+		isAccepted = isAccepted || err == nil
+	}
+	if !isAccepted {
+		return errors.New("no node has accepted the new token yet: check that the cluster runs")
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -99,4 +99,8 @@ func TestOpenStreamsMoveToANewToken(t *testing.T) {
 	first.Delete("old")
 	second.Delete("old")
 	write("with the new token")
+
+	f.nodes[0].kill()
+	f.nodes[1].kill()
+	require.ErrorContains(t, c.changeToken("wrong"), "no node has accepted")
 }

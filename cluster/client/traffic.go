@@ -143,35 +143,14 @@ func (n *node) startProbes() {
 
 func (n *node) stopProbes() { n.traffic.probers.Add(-1) }
 
-// probe asks the node for its leader, and reports whether the node has named one in time.
-func (n *node) probe() bool {
+func (n *node) probe() {
 	c := n.client
 	ctx, cancel := context.WithTimeout(c.context, c.config.AttemptTimeout)
 	defer cancel()
 	members, err := kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{})
-	if err != nil || members.Leader == 0 {
-		return false
+	if err == nil && members.Leader != 0 {
+		n.traffic.probedAt.Store(c.now())
 	}
-	n.traffic.probedAt.Store(c.now())
-	return true
-}
-
-// probeSuspect probes the client's node in the background if the retry policy suspects it, and
-// leaves the node if that fails. The caller holds c.mu.
-func (c *Client) probeSuspect(now int64) {
-	if !c.policy.Suspect(now) || c.config.process != nil {
-		return
-	}
-	number := c.policy.Target()
-	n := c.nodes[number]
-	c.running.Go(func() {
-		if n.probe() {
-			return
-		}
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		c.leaveNode(number, policy.ReasonNoLeader)
-	})
 }
 
 // watchdog is a timer whose deadline can be postponed while it runs.
