@@ -75,6 +75,26 @@ func (c *Client) locate(now int64) {
 	})
 }
 
+// probeSuspect asks the client's node for the leader in the background, if the retry policy
+// suspects the node. The client then moves to the leader or, without one, to the next node. The
+// caller holds c.mu.
+func (c *Client) probeSuspect(now int64) {
+	if !c.policy.Suspect(now) || c.config.process != nil {
+		return
+	}
+	number := c.policy.Target()
+	c.running.Go(func() {
+		r, err := c.nodeByNumber(number).members(c.context, c.config.AttemptTimeout)
+		if err == nil && r.Leader != 0 {
+			c.learnMembers(number, r)
+			return
+		}
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.leaveNode(number, policy.ReasonNoLeader)
+	})
+}
+
 // askForMembers asks a node for the members, and passes its response to the retry policy.
 func (c *Client) askForMembers(number int) {
 	r, err := c.nodeByNumber(number).members(c.context, locateTimeout)

@@ -16,8 +16,9 @@
 // because a later attempt could not finish in time. Concurrent writes have no order: under overload
 // the client and the nodes may send later ones first.
 //
-// Calls that have queued in the client during an outage don't keep new ones from succeeding
-// afterwards, whatever their deadlines. Package policy has those rules, too.
+// After an outage, many calls may be queued in the client. A new call with a shorter timeout
+// overtakes them, unless they have used more than half of their time. So a burst of patient calls
+// that needs over three quarters of its timeout should not share a client with impatient ones.
 //
 // # Outcomes
 //

@@ -32,18 +32,20 @@ func TestCallsWithShortDeadlinesLeaveAFrozenNode(t *testing.T) {
 	}
 }
 
-func TestCallsWithShortDeadlinesStayWithANodeThatIsAlive(t *testing.T) {
+// The node responds to the question for its leader, as one with a hung disk does.
+func TestCallsWithShortDeadlinesLeaveANodeOnlyForTheLeader(t *testing.T) {
 	t.Parallel()
 	f := newFakeCluster(t, 2)
 	c := connect(t, f)
 	mustPut(t, c, "k")
-	f.inject(func(int, *kvpb.Operation) fault { return hang })
-	for c.nodeByNumber(0).traffic.probedAt.Load() == 0 {
-		require.Error(t, getBriefly(c))
-		require.Zero(t, f.nodes[1].serves.Load())
+	f.inject(func(node int, _ *kvpb.Operation) fault { return []fault{hang, none}[node] })
+	for asked := f.asked.Load(); f.asked.Load() < asked+2; {
+		require.Error(t, getBriefly(c), "the client has left the leader")
 	}
-	require.Error(t, getBriefly(c))
-	require.Zero(t, f.nodes[1].serves.Load())
+	f.lead(1)
+	for ctx := within(t, patience); getBriefly(c) != nil; {
+		require.NoError(t, ctx.Err(), "the client is still at the hung node")
+	}
 }
 
 func TestAWriteThatWaitsForTheSessionReportsWhyItIsNotOpen(t *testing.T) {

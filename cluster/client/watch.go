@@ -70,6 +70,9 @@ type WatchBatch struct {
 //
 // A slow caller delays no other call and needs no more memory than a fast one. Use the sequence in
 // one goroutine. A second loop over it continues where the first stopped.
+//
+// A client has at most 1,000 watches. A watch stops counting when its loop is left, or if no loop
+// begins within 10 s. A later loop over it fails if other watches have reached the limit meanwhile.
 func (c *Client) Watch(ctx context.Context, prefix []byte, options ...WatchOption) iter.Seq2[Change, error] {
 	batches := c.WatchBatches(ctx, prefix, options...)
 	var rest []Change

@@ -12,13 +12,16 @@ const backlogMemoryNanos = 30_000_000_000
 // the oldest operation has less, the newest goes first. Nothing is refused early, because the same
 // happens in an outage, after which the client can send all of them in time.
 //
-// After an outage, sending the patient operations may also take longer than a new one can wait. So
-// while an operation with a shorter timeout than the oldest is queued, the oldest and the newest
-// take turns. If the earliest deadline went first instead, short timeouts would starve long ones.
+// After an outage, sending the patient operations may also take longer than a new one can wait. An
+// operation is hurried if it is queued after one with a longer timeout. The newest hurried
+// operation and the oldest of all take turns, until the oldest has used half of its timeout. So
+// the turns delay a patient operation by no more than about a quarter of its timeout.
 type backlog struct {
-	needs     int64 // the time that an operation must have left; 0 until a write was wasted
-	learnedAt int64 // when needs last grew
-	now       int64 // when a write last succeeded or expired
+	needs      int64 // the time that an operation must have left; 0 until a write was wasted
+	learnedAt  int64 // when needs last grew
+	now        int64 // when an operation last started, or a write succeeded or expired
+	took       int64 // the duration of the last successful attempt at a write
+	tookOldest bool  // the last result of next was the oldest operation
 }
 
 // onExpired records that an attempt at a write has run out of time. The write counts as wasted if
@@ -34,18 +37,50 @@ func (b *backlog) onExpired(now int64, op *Operation) {
 
 // onDone records a successful attempt at a write. A quick one shows that the overload is over.
 func (b *backlog) onDone(now int64, op *Operation) {
-	b.now, b.needs = now, min(b.needs, 4*(now-op.sentAt))
+	b.now, b.took = now, now-op.sentAt
+	b.needs = min(b.needs, 4*b.took)
 	if now-b.learnedAt >= backlogMemoryNanos {
 		b.needs = 0
 	}
 }
 
-// next returns the operation that should leave the queue next, or nil if the queue is empty.
-func (b *backlog) next(q *queue) *Operation {
-	op := q.first
-	isTooLate := op != nil && b.needs > 0 && op.Deadline != 0 && op.Deadline-b.now < b.needs
-	if isTooLate || (q.hurried > 0 && q.tookFirst) {
-		return q.last
+// isHurried reports whether op may overtake the operation `oldest`, which may be nil. The margin is
+// for equal timeouts, which differ slightly. A write that is too short for a commit gets no turn.
+func (b *backlog) isHurried(op, oldest *Operation) bool {
+	canSucceed := op.Kind == Read || op.timeout() > b.took
+	return oldest != nil && canSucceed && op.timeout() < oldest.timeout()-oldest.timeout()/8
+}
+
+// next returns the operation that must now leave one of the queues, or nil if they are empty.
+func (b *backlog) next(queues ...*queue) *Operation {
+	var oldest, newest, hurried *Operation
+	for _, q := range queues {
+		if q.first != nil && (oldest == nil || q.first.startedAt < oldest.startedAt) {
+			oldest = q.first
+		}
+		newest = newer(newest, q.last)
+		if last := q.hurried.Back(); last != nil {
+			hurried = newer(hurried, last.Value.(*Operation))
+		}
 	}
-	return q.first
+	if oldest == nil {
+		return nil
+	}
+	op := oldest
+	switch left := oldest.expiresAt() - b.now; {
+	case b.needs > 0 && left < b.needs:
+		op = newest
+	case hurried != nil && b.tookOldest && left > oldest.timeout()/2:
+		op = hurried
+	}
+	b.tookOldest = op == oldest
+	return op
+}
+
+// newer returns the operation that has started later. Either may be nil.
+func newer(a, b *Operation) *Operation {
+	if a == nil || (b != nil && b.startedAt > a.startedAt) {
+		return b
+	}
+	return a
 }

@@ -1,6 +1,9 @@
 package policy
 
-import "math"
+import (
+	"container/list"
+	"math"
+)
 
 // Kind distinguishes operations by whether sending them twice can do harm.
 type Kind uint8
@@ -21,8 +24,8 @@ type Operation struct {
 	// Repeatable allows a write without a session to be sent again, because it is idempotent or the
 	// store deduplicates it by a request key.
 	Repeatable bool
-	// Urgent exempts the operation from Config.InFlightMax. It is meant for the few requests, such
-	// as keep-alives, that must not queue after others.
+	// Urgent exempts the operation from Config.InFlightMax, against which it does not count. It is
+	// meant for the few requests, such as keep-alives, that must not queue after others.
 	Urgent bool
 	// Pinned sends every attempt to Node, except those that open the session. Leader hints are not
 	// followed, and a "not leader" refusal is final.
@@ -78,8 +81,7 @@ type Operation struct {
 
 	list           *queue
 	previous, next *Operation
-	// hurried is true if the operation was parked after one with a longer timeout: see backlog.
-	hurried bool
+	hurried        *list.Element // in list.hurried, or nil
 }
 
 // state is the stage of an Operation's lifecycle.
@@ -113,12 +115,8 @@ func (op *Operation) expiresAt() int64 {
 	return op.Deadline
 }
 
-// isLessPatientThan reports whether the operation has a shorter timeout than another one. The
-// margin is for equal timeouts, which differ by the time that the caller took to start each.
-func (op *Operation) isLessPatientThan(other *Operation) bool {
-	timeout := other.expiresAt() - other.startedAt
-	return op.expiresAt()-op.startedAt < timeout-timeout/8
-}
+// timeout returns the time from the operation's start to its deadline.
+func (op *Operation) timeout() int64 { return op.expiresAt() - op.startedAt }
 
 // mayWrite reports whether the current attempt can change the store's keys, so that losing its
 // answer makes the outcome unknown. An attempt that only opens the session can't.

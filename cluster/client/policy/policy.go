@@ -49,11 +49,12 @@
 // Once the cluster serves, a new operation must succeed, however many older ones wait or expire. So
 // no work that serves all operations depends on the deadline of an arbitrary one:
 //
-//   - The write with the most time left opens the session. If it ends first, the next continues
-//     under the same nonce, so the store opens only one session.
+//   - If the write that opens the session ends first, the waiting write with the most time left
+//     continues. It uses the same nonce, so the store opens only one session.
 //   - A write that waits for the session or a sequence number does not count against
 //     Config.InFlightMax, so it delays no read.
-//   - An operation with a short timeout does not wait until all patient ones were sent.
+//   - An operation with a short timeout overtakes patient ones, unless those have already used
+//     half of their time.
 //   - [Client.Suspect] finds a silent node even if no operation waits long enough to notice.
 //
 // # Sequence numbers
@@ -155,14 +156,13 @@ type Client struct {
 	opener *Operation
 	// openRefusal is why the session is not open yet, or ReasonNone if no attempt has failed.
 	openRefusal Reason
-	// running counts the operations in progress. It is at most config.InFlightMax, except that
-	// operations with the field Urgent may exceed that limit.
+	// running counts the operations in progress that are not Urgent. It is at most
+	// config.InFlightMax.
 	running int
 	// needSequence holds the parked writes of the session, which need both a sequence number and a
 	// place within config.InFlightMax. waiting holds the other parked operations, which need only
-	// a place. The two queues take turns.
+	// a place.
 	needSequence, waiting queue
-	lastQueue             *queue // from which Ready last took an operation
 	closed                bool
 	// unansweredSince has, for each node, the send time of the first attempt that has expired since
 	// the node's last answer, or 0. See Suspect.
@@ -204,35 +204,50 @@ func (c *Client) Target() int { return c.target.node }
 // Session returns the id of the open session, or 0 if there is none.
 func (c *Client) Session() uint64 { return c.session.id }
 
-// Running returns the number of operations in progress, without those that are parked.
+// Running returns the number of operations in progress, without those that are parked or Urgent.
 func (c *Client) Running() int { return c.running }
 
 // Start begins an operation whose exported fields the caller has set. The policy keeps the pointer,
 // so the operation must not be moved, or started again, before it is finished.
 func (c *Client) Start(now int64, random uint64, op *Operation) Decision {
 	op.reset()
-	op.startedAt = now
+	op.startedAt, c.backlog.now = now, now
 	switch {
 	case c.closed:
 		return c.stop(op, ReasonClosed)
 	case op.Pinned && (op.Node < 0 || op.Node >= c.target.nodes):
 		return c.stop(op, ReasonInvalid)
-	case c.isFull() && !op.Urgent:
+	case op.Urgent:
+		return c.proceed(now, random, op)
+	case c.running+c.waiting.length+c.needSequence.length-c.config.InFlightMax >= c.config.WaitingMax:
 		return c.stop(op, ReasonTooMany)
-	case c.running < c.config.InFlightMax || op.Urgent:
+	case c.running < c.config.InFlightMax:
 		c.running++
 		op.admitted = true
 		return c.proceed(now, random, op)
-	case c.usesSession(op):
-		return park(&c.needSequence, op)
 	}
-	return park(&c.waiting, op)
+	return c.park(op)
 }
 
-// isFull reports whether the client has as many unfinished operations as its Config allows.
-func (c *Client) isFull() bool {
-	free := max(c.config.InFlightMax-c.running, 0)
-	return c.waiting.length+c.needSequence.length-free >= c.config.WaitingMax
+// park queues an operation, and returns the Decision that tells the caller to wait until Ready
+// returns the operation.
+func (c *Client) park(op *Operation) Decision {
+	c.freePlace(op)
+	isHurried := c.backlog.isHurried(op, c.waiting.first) || c.backlog.isHurried(op, c.needSequence.first)
+	if c.usesSession(op) {
+		c.needSequence.add(op, isHurried)
+	} else {
+		c.waiting.add(op, isHurried)
+	}
+	return Decision{Action: Park}
+}
+
+// freePlace stops counting the operation against Config.InFlightMax.
+func (c *Client) freePlace(op *Operation) {
+	if op.admitted {
+		op.admitted = false
+		c.running--
+	}
 }
 
 // Ready returns a parked operation that may now continue, or nil if there is none. Call Wake for
@@ -242,32 +257,28 @@ func (c *Client) Ready() *Operation {
 	if c.closed || c.running >= c.config.InFlightMax {
 		return nil
 	}
-	op := c.backlog.next(&c.waiting)
-	if op == nil || c.lastQueue == &c.waiting {
-		if write := c.nextWrite(); write != nil && c.assignSequence(write) {
-			op = write
-		}
+	var op *Operation
+	switch {
+	case c.session.id == 0 && c.opener == nil && c.needSequence.length > 0:
+		// Under steady traffic the oldest write is always about to expire, so it could never open
+		// the session. The newest may have a short timeout, and would starve the patient ones.
+		op = c.needSequence.mostPatient()
+	case c.session.isFull():
+		op = c.backlog.next(&c.waiting)
+	default:
+		op = c.backlog.next(&c.waiting, &c.needSequence)
 	}
 	if op == nil {
 		return nil
 	}
-	q := op.list
-	c.lastQueue, q.tookFirst = q, op == q.first
-	q.remove(op)
+	if op.list == &c.needSequence {
+		c.assignSequence(op) // succeeds in the cases above
+	}
+	op.list.remove(op)
 	c.running++
 	op.admitted = true
 	op.state = stateReady
 	return op
-}
-
-// nextWrite returns the parked write that should open the session or get the next sequence number.
-// Under steady traffic the oldest write is always about to expire, so it could never open the
-// session. The newest may have a short timeout, and would starve the patient ones.
-func (c *Client) nextWrite() *Operation {
-	if c.session.id == 0 && c.opener == nil {
-		return c.needSequence.mostPatient()
-	}
-	return c.backlog.next(&c.needSequence)
 }
 
 // Wake continues an operation that Ready has returned, or that has waited as long as a Decision
@@ -313,10 +324,10 @@ func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
 	return c.stopLate(op)
 }
 
-// Suspect reports whether the caller should now ask the target node for its leader, in the
-// background, and call Left unless it names one. It returns true if all attempts at that node have
-// expired without an answer for a quarter of Config.AttemptTime. That alone is no reason to leave,
-// since their deadlines may be too short for any node.
+// Suspect reports whether the caller should now query the target node as for Locate, and call Left
+// unless the node names a leader. It returns true if all attempts at that node have expired without
+// an answer for a quarter of Config.AttemptTime. That alone is no reason to leave, since their
+// deadlines may be too short for any node.
 func (c *Client) Suspect(now int64) bool {
 	since := &c.unansweredSince[c.target.node]
 	if *since == 0 || now-*since < c.config.AttemptTime/4 || c.closed {
@@ -378,9 +389,7 @@ func (c *Client) proceed(now int64, random uint64, op *Operation) Decision {
 		return c.stop(op, ReasonSessionExpired)
 	}
 	if !c.assignSequence(op) {
-		c.running--
-		op.admitted = false
-		return park(&c.needSequence, op)
+		return c.park(op)
 	}
 	if op.opening && !c.nonce.drawn {
 		c.nonce.draw(c.config.Identity, random)
@@ -471,10 +480,7 @@ func (c *Client) finish(op *Operation, d Decision) Decision {
 	if op.list != nil {
 		op.list.remove(op)
 	}
-	if op.admitted {
-		op.admitted = false
-		c.running--
-	}
+	c.freePlace(op)
 	if c.opener == op {
 		c.opener = nil
 	}

@@ -323,7 +323,7 @@ func TestOutcomesAreTrue(t *testing.T) {
 		require.Zero(t, w.client.running, "places are given back")
 		require.Zero(t, w.client.waiting.length+w.client.needSequence.length, "nobody is left parked")
 		require.Nil(t, w.client.opener)
-		require.Zero(t, w.client.waiting.hurried+w.client.needSequence.hurried)
+		require.Zero(t, w.client.waiting.hurried.Len()+w.client.needSequence.hurried.Len())
 		require.Equal(t, w.client.session.next, w.client.session.floor, "numbers are given back")
 	})
 }

@@ -1,23 +1,21 @@
 package policy
 
-// searchedMax bounds the search of mostPatient, which repeats for each operation if a program
-// cancels all of them. If the cluster can carry the load, fewer writes begin during one commit, so
-// those with too little time to open a session can't hide a patient one.
+import "container/list"
+
+// searchedMax bounds how many operations mostPatient compares. If a program cancels all its calls,
+// each may cause a search, so complete searches would take quadratic time.
 const searchedMax = 1024
 
 // queue is a list of the operations that wait until they may be sent, oldest first. The links are
-// in the operations, so that a cancelled operation is removed in constant time and queueing
-// allocates nothing.
+// in the operations, so that a cancelled operation is removed in constant time.
 type queue struct {
 	first, last *Operation
 	length      int
-	hurried     int  // number of operations with Operation.hurried
-	tookFirst   bool // the last operation that left for an attempt was the oldest
+	hurried     list.List // those operations that may overtake, oldest first: see backlog
 }
 
-// park appends the operation to the queue, and returns the Decision that tells the caller to wait
-// until Client.Ready returns the operation.
-func park(q *queue, op *Operation) Decision {
+// add appends the operation to the queue.
+func (q *queue) add(op *Operation, isHurried bool) {
 	op.state = stateParked
 	op.list, op.previous, op.next = q, q.last, nil
 	if q.last == nil {
@@ -27,11 +25,9 @@ func park(q *queue, op *Operation) Decision {
 	}
 	q.last = op
 	q.length++
-	op.hurried = op.isLessPatientThan(q.first)
-	if op.hurried {
-		q.hurried++
+	if isHurried {
+		op.hurried = q.hurried.PushBack(op)
 	}
-	return Decision{Action: Park}
 }
 
 func (q *queue) remove(op *Operation) {
@@ -47,13 +43,14 @@ func (q *queue) remove(op *Operation) {
 	}
 	op.list, op.previous, op.next = nil, nil, nil
 	q.length--
-	if op.hurried {
-		q.hurried--
+	if op.hurried != nil {
+		q.hurried.Remove(op.hurried)
+		op.hurried = nil
 	}
 }
 
 // mostPatient returns the operation with the most time left among the oldest one and the newest
-// searchedMax, or nil if the queue is empty.
+// searchedMax. It misses a patient operation only until the older ones have expired.
 func (q *queue) mostPatient() *Operation {
 	best := q.first
 	for op, n := q.last, 0; op != nil && n < searchedMax; op, n = op.previous, n+1 {

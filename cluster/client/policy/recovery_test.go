@@ -172,6 +172,51 @@ func TestShortDeadlinesDoNotStarveAPatientWrite(t *testing.T) {
 	}
 }
 
+func TestShortCallsRecoverAtMoreThanHalfTheCapacity(t *testing.T) {
+	for _, kind := range []Kind{Read, Write} {
+		s := newSteadyTraffic(t, 16, 1024) // 16 calls per commit, of which 10 are used
+		s.upAt = 10 * second
+		var short []*timedCall
+		for i := 0; s.now < s.upAt+4*second; i++ {
+			if i%5 > 0 {
+				s.start(Write, 60*second)
+			} else if k := s.start(kind, 3*commitTime); s.now > s.upAt+second {
+				short = append(short, k)
+			}
+			s.tick()
+		}
+		for _, k := range short[:len(short)-10] { // the last ones are in progress
+			require.Equal(t, Done, k.decision.Outcome, "kind %d at %d ms", kind, k.began/millisecond)
+		}
+	}
+}
+
+// The burst alone needs 7 of its 10 s, and the other calls alone would use all places.
+func TestShortDeadlinesDoNotStarveAPatientBurst(t *testing.T) {
+	for _, kind := range []Kind{Read, Write} {
+		for _, timeout := range []int64{commitTime * 8 / 10, 3 * commitTime} {
+			s := newSteadyTraffic(t, 8, 1024)
+			var burst []*timedCall
+			for range 560 {
+				burst = append(burst, s.start(kind, 10*second))
+			}
+			for s.now < 10*second {
+				s.start(Write, timeout)
+				s.tick()
+			}
+			for i, k := range burst {
+				require.Equal(t, Done, k.decision.Outcome, "call %d of kind %d, next to %d ns", i, kind, timeout)
+			}
+		}
+	}
+}
+
+func TestUrgentOperationsTakeNoPlaceFromOthers(t *testing.T) {
+	s := newSteadyTraffic(t, 1, 1)
+	s.client.Start(0, 0, &Operation{Kind: Read, Urgent: true})
+	require.Equal(t, Send, s.start(Read, second).decision.Action)
+}
+
 func TestAFloodOfShortDeadlinesDoesNotHideAPatientWrite(t *testing.T) {
 	s := newSteadyTraffic(t, 4096, 1024)
 	var patient *timedCall

@@ -28,7 +28,7 @@ func newSession(id, window uint64) session {
 // take returns the next sequence number, or false if that would be s.window or more above the
 // oldest unfinished one.
 func (s *session) take() (uint64, bool) {
-	if s.next >= s.floor+s.window {
+	if s.isFull() {
 		return 0, false
 	}
 	n := s.next
@@ -36,6 +36,9 @@ func (s *session) take() (uint64, bool) {
 	s.next++
 	return n, true
 }
+
+// isFull reports whether no sequence number is free, as is the case without a session.
+func (s *session) isFull() bool { return s.next >= s.floor+s.window }
 
 // finish marks a sequence number as finished, and advances s.floor to the lowest number that is not
 // finished.
