@@ -229,8 +229,7 @@ func (c *Client) Start(now int64, random uint64, op *Operation) Decision {
 	return c.park(op)
 }
 
-// park queues an operation, and returns the Decision that tells the caller to wait until Ready
-// returns the operation.
+// park queues an operation until Ready returns it.
 func (c *Client) park(op *Operation) Decision {
 	c.freePlace(op)
 	isHurried := c.backlog.isHurried(op, c.waiting.first) || c.backlog.isHurried(op, c.needSequence.first)

@@ -106,8 +106,8 @@ func TestNewCallsSucceedOnceTheClusterServes(t *testing.T) {
 		s.downAt = rapid.SampledFrom([]int64{0, second}).Draw(t, "downAt")
 		s.upAt = s.downAt + rapid.SampledFrom([]int64{0, 3 * second, 6 * second}).Draw(t, "outage")
 		losesSession := rapid.Bool().Draw(t, "losesSession")
-		timeouts := rapid.SliceOfN(rapid.SampledFrom([]int64{commitTime / 2, 3 * commitTime, 2 * second, 5 * second, 0}),
-			1, 4).Draw(t, "timeouts")
+		timeout := rapid.SampledFrom([]int64{commitTime / 2, 3 * commitTime, 2 * second, 5 * second, 0})
+		timeouts := rapid.SliceOfN(timeout, 1, 4).Draw(t, "timeouts")
 		kinds := rapid.SampledFrom([][]Kind{{Write}, {Write, Write, Write, Write, Read}}).Draw(t, "kinds")
 		for i := 0; s.now < s.upAt+3*second; i++ {
 			if losesSession && s.now == s.upAt {

@@ -134,7 +134,8 @@ func (f *Copy) read(ctx context.Context) error {
 	}
 	// Only this goroutine writes f.keys, so it may read them without the lock.
 	isSame := maps.EqualFunc(f.keys, keys, func(a, b client.KeyValue) bool {
-		return a.ModRevision == b.ModRevision && bytes.Equal(a.Value, b.Value) // a restore may reuse revisions
+		// The backup of another cluster may have other values at the same revisions.
+		return a.ModRevision == b.ModRevision && bytes.Equal(a.Value, b.Value)
 	})
 	f.update(!isSame, func() { f.keys, f.revision = keys, page.Revision })
 	return nil

@@ -230,7 +230,8 @@ func (c *Clients) checkPutsApplied(o clientOutage, g *client.Client, calls []*fi
 	})
 	for _, k := range calls {
 		applied := versions[k.key]
-		isWrong := applied > 1 || (applied == 0 && k.err == nil) || (applied == 1 && errors.Is(k.err, client.ErrRefused))
+		isRefused := errors.Is(k.err, client.ErrRefused)
+		isWrong := applied > 1 || (applied == 0 && k.err == nil) || (applied == 1 && isRefused)
 		if listed && k.key != "" && isWrong {
 			c.failf("exactly-once", "after %v, the put of %s took effect %d times, and its error is %v",
 				o, k.key, applied, k.err)
