@@ -148,11 +148,14 @@ func (c *Client) retryLoop(ctx context.Context, name string, req *call) {
 	}
 }
 
+// timeoutMax bounds the timeout of a call, so that its deadline in nanoseconds can't overflow.
+const timeoutMax = 10 * 365 * 24 * time.Hour
+
 // start registers the call with the policy. The call's deadline is that of the context, or
 // Config.Timeout from now if the context has none.
 func (c *Client) start(ctx context.Context, req *call) {
 	now := c.now()
-	req.op.Deadline = now + int64(c.timeLeft(ctx))
+	req.op.Deadline = now + int64(min(c.timeLeft(ctx), timeoutMax))
 	if err := ctx.Err(); err != nil {
 		req.cause = err
 		req.decision = policy.Decision{Action: policy.Finish, Outcome: policy.Refused, Reason: policy.ReasonDeadline}

@@ -6,6 +6,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 )
 
 // locateTimeout bounds the request by which locate asks a node for the leader.
@@ -88,6 +90,9 @@ func (c *Client) probeSuspect(now int64) {
 		if err == nil && r.Leader != 0 {
 			c.learnMembers(number, r)
 			return
+		}
+		if status.Code(err) == codes.ResourceExhausted {
+			return // the node responds, but the client has reached its rate limit
 		}
 		c.mu.Lock()
 		defer c.mu.Unlock()

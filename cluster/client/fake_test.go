@@ -80,6 +80,7 @@ type fakeNode struct {
 	serves  atomic.Int64 // operations that came
 	delay   atomic.Int64 // nanoseconds that each operation takes in addition on this node
 	slow    atomic.Bool  // Members reports the node as slow
+	busy    atomic.Bool  // Members is refused as overloaded
 }
 
 func newFakeCluster(t testing.TB, nodes int) *fakeCluster {
@@ -476,6 +477,9 @@ func (n *fakeNode) CloseSession(ctx context.Context, q *kvpb.CloseSessionRequest
 func (n *fakeNode) Members(context.Context, *kvpb.MembersRequest) (*kvpb.MembersResponse, error) {
 	f := n.cluster
 	f.asked.Add(1)
+	if n.busy.Load() {
+		return nil, refusedAs(codes.ResourceExhausted, "OVERLOADED", nil)
+	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	r := &kvpb.MembersResponse{Leader: uint64(f.leader + 1), Node: uint64(n.number + 1)}

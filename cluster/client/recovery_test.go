@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"math"
 	"testing"
 	"time"
 
@@ -39,13 +40,25 @@ func TestCallsWithShortDeadlinesLeaveANodeOnlyForTheLeader(t *testing.T) {
 	c := connect(t, f)
 	mustPut(t, c, "k")
 	f.inject(func(node int, _ *kvpb.Operation) fault { return []fault{hang, none}[node] })
-	for asked := f.asked.Load(); f.asked.Load() < asked+2; {
-		require.Error(t, getBriefly(c), "the client has left the leader")
+	for _, isBusy := range []bool{true, false} {
+		f.nodes[0].busy.Store(isBusy)
+		for asked := f.asked.Load(); f.asked.Load() < asked+2; {
+			require.Error(t, getBriefly(c), "the client has left the leader; busy: %v", isBusy)
+		}
 	}
 	f.lead(1)
 	for ctx := within(t, patience); getBriefly(c) != nil; {
 		require.NoError(t, ctx.Err(), "the client is still at the hung node")
 	}
+}
+
+func TestACallMayHaveTheLongestTimeout(t *testing.T) {
+	t.Parallel()
+	c := connect(t, newFakeCluster(t, 1), func(c *Config) { c.Timeout = math.MaxInt64 })
+	_, err := c.Put(context.Background(), []byte("k"), nil)
+	require.NoError(t, err)
+	_, err = c.Put(within(t, math.MaxInt64), []byte("k"), nil)
+	require.NoError(t, err)
 }
 
 func TestAWriteThatWaitsForTheSessionReportsWhyItIsNotOpen(t *testing.T) {

@@ -53,6 +53,7 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 		return Decision{}
 	}
 	c.noteDuration(now, op, &a)
+	c.answeredAt[op.lastNode] = now
 	c.unansweredSince[op.lastNode] = 0
 	if a.Outcome == Done && op.lastNode == c.target.node && !op.Pinned {
 		c.noteLatency(now - op.sentAt)

@@ -164,8 +164,10 @@ type Client struct {
 	// a place.
 	needSequence, waiting queue
 	closed                bool
-	// unansweredSince has, for each node, the send time of the first attempt that has expired since
-	// the node's last answer, or 0. See Suspect.
+	// answeredAt has, for each node, the time of its last answer.
+	answeredAt [NodesMax]int64
+	// unansweredSince has, for each node, since when an attempt has waited without any answer from
+	// that node. It is 0 unless an attempt has expired since the node's last answer. See Suspect.
 	unansweredSince [NodesMax]int64
 	// promptSentAt has, for each node, the send time of the last attempt that succeeded quickly
 	// (within Config.AttemptTime/promptFraction), which shows that the link was not congested.
@@ -311,7 +313,7 @@ func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
 			c.avoidLastNode(now, op)
 		}
 		if c.unansweredSince[op.lastNode] == 0 {
-			c.unansweredSince[op.lastNode] = op.sentAt
+			c.unansweredSince[op.lastNode] = max(op.sentAt, c.answeredAt[op.lastNode])
 		}
 	}
 	if op.list == &c.needSequence && op.attempt == 0 {
@@ -324,9 +326,9 @@ func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
 }
 
 // Suspect reports whether the caller should now query the target node as for Locate, and call Left
-// unless the node names a leader. It returns true if all attempts at that node have expired without
-// an answer for a quarter of Config.AttemptTime. That alone is no reason to leave, since their
-// deadlines may be too short for any node.
+// unless the node names a leader or is overloaded. It returns true if all attempts at that node
+// have expired without an answer for a quarter of Config.AttemptTime. That alone is no reason to
+// leave, since their deadlines may be too short for any node.
 func (c *Client) Suspect(now int64) bool {
 	since := &c.unansweredSince[c.target.node]
 	if *since == 0 || now-*since < c.config.AttemptTime/4 || c.closed {

@@ -273,3 +273,14 @@ func TestANodeIsSuspectIfAttemptsOnlyExpire(t *testing.T) {
 		}
 	}
 }
+
+func TestANodeIsNotSuspectIfItAnswersWhileAnAttemptWaits(t *testing.T) {
+	c := newSteadyTraffic(t, 8, 8).client
+	impatient, patient := Operation{Kind: Read}, Operation{Kind: Read}
+	attempt := c.Start(second, 0, &patient).Attempt
+	c.Start(second, 0, &impatient)
+	c.Answered(1500*millisecond, 0, &patient, attempt, Answer{Outcome: Done})
+	c.Expired(1600*millisecond, &impatient, false)
+	require.False(t, c.Suspect(1600*millisecond))
+	require.True(t, c.Suspect(2*second), "it has been silent since that answer")
+}
