@@ -18,7 +18,7 @@
 //
 // After an outage, many calls may be queued in the client. A new call with a shorter timeout
 // overtakes them, unless they have used more than half of their time. So a burst of patient calls
-// that needs over three quarters of its timeout should not share a client with impatient ones.
+// that needs over half of its timeout should not share a client with impatient ones.
 //
 // # Outcomes
 //

@@ -15,7 +15,7 @@ const backlogMemoryNanos = 30_000_000_000
 // After an outage, sending the patient operations may also take longer than a new one can wait. An
 // operation is hurried if it is queued after one with a longer timeout. The newest hurried
 // operation and the oldest of all take turns, until the oldest has used half of its timeout. So
-// the turns delay a patient operation by no more than about a quarter of its timeout.
+// the turns delay a patient operation by no more than half of its timeout.
 type backlog struct {
 	needs      int64 // the time that an operation must have left; 0 until a write was wasted
 	learnedAt  int64 // when needs last grew
