@@ -146,6 +146,7 @@ func newFaultHistory(t *testing.T) *faultHistory {
 	}
 	writeUpTo(22, 100<<10)
 	h.earlier = imageOf(t, one)
+	afterEarlier := one.host.Machine().Applied() + 1
 	writeUpTo(24, 100<<10)
 	later := one.host.Machine().Applied()
 	writeUpTo(26, 100<<10) // carries that commit index to the disks
@@ -153,8 +154,14 @@ func newFaultHistory(t *testing.T) *faultHistory {
 	two.awaitRecorded(1, later)
 	two.stop()
 	h.lagging = imageOf(t, two)
-	writeUpTo(72, 100<<10)
-	writeUpTo(74, 1)
+	writeUpTo(71, 100<<10)
+	// A late snapshot delays the compaction, and so does a backlog that is kept for node 2.
+	eventually(t, "the log does not continue from the earlier snapshots", func() bool {
+		writeUpTo(h.writes+1, 100<<10)
+		_, err := one.host.store.ReadEntries(afterEarlier, afterEarlier, 1)
+		return errors.Is(err, storage.ErrCompacted)
+	})
+	writeUpTo(h.writes+2, 1)
 	ends := regexp.MustCompile(`end (\S+) unsynced.*\nLOG-END: .* (\S+)\n`)
 	require.Eventually(t, func() bool {
 		var text strings.Builder
@@ -165,7 +172,7 @@ func newFaultHistory(t *testing.T) *faultHistory {
 	// The name of a prepared segment is not synced, so a power loss may keep it or not. Keep it.
 	eventually(t, "a segment is prepared", one.host.store.Prepared)
 	require.NoError(t, one.deps.FS.SyncDir(path.Join(faultDir, "log")))
-	writeUpTo(75, 1) // neither sealed nor recorded before the crash
+	writeUpTo(h.writes+1, 1) // neither sealed nor recorded before the crash
 	h.final["crash"] = imageOf(t, one)
 	three.kill()
 	one.stop()
