@@ -31,9 +31,14 @@ type contradictionChecker struct {
 const alarmNanos = 3_000_000_000
 
 // endGuarantees is called when the cluster may lose acknowledged writes. It ends the run, unless
-// the plan is made for that.
+// the plan is made for that, or asks what the clients see.
 func (c *contradictionChecker) endGuarantees() {
 	w := c.w
+	if w.checksOnlyClients() {
+		w.checks.noteFork()
+		return
+	}
+	w.addCaveat("the usual checks ended early, since the faults may have lost acknowledged writes")
 	if w.finished = w.finished || !w.plan.Diverges; !w.finished && !c.lost {
 		c.lost = true
 		for _, p := range w.processes {

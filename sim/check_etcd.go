@@ -22,8 +22,17 @@ import (
 // the checks that apply to all methods.
 
 func (k *etcdCall) fail(format string, args ...any) {
-	k.client.w.fail("etcd", "%s of %s (c%d, operation %d), by n%d: %s", k.method, k.client.name, k.client.traceID,
-		k.number, k.server.p.number, fmt.Sprintf(format, args...))
+	k.client.w.fail("etcd", "%s: %s", k.describe(), fmt.Sprintf(format, args...))
+}
+
+// failPromise is fail for a response that contradicts the reference model.
+func (k *etcdCall) failPromise(format string, args ...any) {
+	k.client.w.failPromise("etcd", "%s: %s", k.describe(), fmt.Sprintf(format, args...))
+}
+
+func (k *etcdCall) describe() string {
+	return fmt.Sprintf("%s of %s (c%d, operation %d), by n%d",
+		k.method, k.client.name, k.client.traceID, k.number, k.server.p.number)
 }
 
 // beginChecks records the state in which a call arrives at a server.

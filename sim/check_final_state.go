@@ -15,6 +15,10 @@ import (
 func (c *safetyChecker) checkFinalState() {
 	l := c.w.leader()
 	m := l.node.Machine()
+	if c.w.checksOnlyClients() {
+		c.checkAckedWrites(l)
+		return
+	}
 	if wrong := c.model.Diff(m, m.Applied()); wrong != "" {
 		c.w.fail("replay", "n%d at the end: %s", l.number, wrong)
 	}
@@ -41,7 +45,7 @@ func (c *safetyChecker) checkAckedWrites(l *process) {
 			continue
 		}
 		if wrong := c.describeLostWrite(l, o); wrong != "" {
-			c.w.fail("acknowledged", "a client has an acknowledged write to %s at revision %d, and %s",
+			c.w.failPromise("acknowledged", "a client has an acknowledged write to %s at revision %d, and %s",
 				o.Key, o.Revision, wrong)
 			return
 		}

@@ -24,7 +24,7 @@ func (h *lockClient) checkAcquired(fence uint64) {
 	w.probe(probeLockTaken)
 	for _, o := range w.lockClients {
 		if o != h && o.lock == h.lock && o.holdsLock() {
-			w.fail("lock",
+			w.failPromise("lock",
 				"holder %d gets %s with fence %d, and holder %d relies on it with fence %d for %.3f s longer",
 				h.number, h.lock, fence, o.number, o.fence, float64(o.leasePolicy.LostAt()-w.now)/1e9)
 			return
@@ -44,7 +44,8 @@ func (w *World) checkNoEarlyExpiry() {
 		}
 		l := w.checks.model.Lease(h.lease)
 		if l == nil {
-			w.fail("lease", "lease %d of holder %d ends %.3f s too early", h.lease, h.number, float64(relies)/1e9)
+			w.failPromise("lease", "lease %d of holder %d ends %.3f s too early",
+				h.lease, h.number, float64(relies)/1e9)
 		} else if left := (int64(l.Expiry) - int64(w.checks.model.Settings.Millis)) * 1_000_000; left < relies {
 			// The next keep-alive would usually hide this, but the client must not depend on it.
 			w.fail("lease", "lease %d has %.3f s left, and holder %d relies on it for %.3f s",
@@ -81,7 +82,11 @@ func (w *World) checkTTLPromises() {
 	w.ttlPromises = slices.DeleteFunc(w.ttlPromises, func(p ttlPromise) bool {
 		left, relies := (int64(p.lease.Expiry)-int64(w.checks.model.Settings.Millis))*1_000_000, p.until-w.now
 		if relies > max(left, 0) {
-			w.fail("lease", "lease %d has %.3f s left, and the client of a put with a TTL relies on it for %.3f s",
+			fail := w.fail
+			if left <= 0 { // until then a renewal may save the lease
+				fail = w.failPromise
+			}
+			fail("lease", "lease %d has %.3f s left, and the client of a put with a TTL relies on it for %.3f s",
 				p.lease.ID, float64(left)/1e9, float64(relies)/1e9)
 		}
 		return relies <= 0 || w.checks.model.Lease(p.lease.ID) != p.lease
@@ -250,7 +255,7 @@ func (h *lockClient) checkFence(lock string, fence uint64) {
 	case fence < p.fence:
 		w.probe(probeFenced)
 	case fence == p.fence && h.number != p.writer:
-		w.fail("fence", "holders %d and %d of %s both have fence %d", p.writer, h.number, lock, fence)
+		w.failPromise("fence", "holders %d and %d of %s both have fence %d", p.writer, h.number, lock, fence)
 	default:
 		w.resources[lock] = fencedResource{fence, h.number}
 	}

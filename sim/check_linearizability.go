@@ -111,13 +111,14 @@ func (w *World) checkLinearizability() {
 	w.history.porcupine = v.Porcupine
 	switch {
 	case v.Porcupine == verdict.Disagreed:
-		w.fail("linearizability", "porcupine %s", v.DescribePorcupine())
+		w.failPromise("linearizability", "porcupine %s", v.DescribePorcupine())
 	case v.Verdict == verdict.Linearizable || v.Checked == 0 || v.Reason != "":
 		// The history passes, or it has no result to explain.
 	case v.Verdict == verdict.Undecided:
 		// The log does not show which of several writes with unknown outcomes took effect, and the
 		// search ran out of steps.
 		w.probe(probeUndecided)
+		w.leaveUndecided("the linearizability checker reached its step limit")
 	case len(v.Contradictions) > 0:
 		w.failLinearizability(&v.Contradictions[0])
 	default:
@@ -132,7 +133,7 @@ func (w *World) checkLinearizability() {
 // failLinearizability fails the run with a contradiction in its history.
 func (w *World) failLinearizability(c *verdict.Contradiction) {
 	if w.failure == nil {
-		w.fail("linearizability", "%s", c.Sentence)
+		w.failPromise("linearizability", "%s", c.Sentence)
 		w.failure.Contradiction = string(c.Kind)
 	}
 }

@@ -199,6 +199,9 @@ func (w *World) pendingWork() string {
 	if w.silent {
 		return "the silence has not ended"
 	}
+	if w.checks.forked { // only the reference model knows what is left
+		return ""
+	}
 	if !w.checkLeasesExpire() {
 		return leaseLeft
 	}
@@ -220,7 +223,7 @@ func (w *World) pendingNodeWork() string {
 		return fmt.Sprintf("n%d still leads despite its permanent fault %s", l.number, l.permanentFault)
 	}
 	s := l.node.Marks()
-	if s.Applied != w.checks.model.Applied() {
+	if s.Applied != w.checks.model.Applied() && !w.checks.forked {
 		return "the leader has not applied everything that was ever committed"
 	}
 	if s.Applied != s.Last {

@@ -100,7 +100,8 @@ func (c *promptnessChecker) init(w *World) {
 	p, config := w.plan, &w.checks.bounds.config
 	c.w, c.arrivals = w, make([][]arrival, p.Nodes+p.Spares)
 	c.slow.init(w)
-	c.hop = int64(p.Network.LatencyMax) + wakeNanos
+	_, toClients := p.ClientLatency()
+	c.hop = int64(max(p.Network.LatencyMax, toClients)) + wakeNanos
 	c.round = 2*c.hop + 2*int64(p.Disk.SyncMax)
 	c.heartbeat = int64(p.Node.HeartbeatTicks+1) * int64(p.Node.Tick)
 	// Freeing what a step has replaced may take twice the work of the step itself.

@@ -125,7 +125,7 @@ func (c *client) checkRequestKey(k *call, a *answer) {
 	if first.firstResult == nil {
 		first.firstResult = &result
 	} else if *first.firstResult != result {
-		c.w.fail("request key",
+		c.w.failPromise("request key",
 			"client %d repeats number %d under its request key and gets %+v; the first answer was %+v",
 			c.number, k.effective.Number, result, *first.firstResult)
 	}

@@ -30,6 +30,9 @@ type safetyChecker struct {
 	reasonsChecked [256]bool
 
 	diskWasLow bool // on any node
+	// forked is set once the nodes have left the committed log above, which ends a run unless it
+	// has plan.ClientChecks. The reference model then says nothing about what clients may see.
+	forked bool
 }
 
 // logPosition identifies a log entry by its index and term.
@@ -283,6 +286,7 @@ func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, chang
 			continue // covered by a snapshot
 		}
 		if e == nil {
+			c.noteFork()
 			c.w.fail("committed", "n%d commits entry %d, which it does not hold", p.number, i)
 			return
 		}
@@ -290,14 +294,22 @@ func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, chang
 		case i == uint64(len(c.committed)):
 			c.recordCommit(p, i, e, changed)
 		case i > uint64(len(c.committed)):
+			c.noteFork()
 			c.w.fail("committed", "n%d commits entry %d, but no node has committed %d", p.number, i, len(c.committed))
 			return
 		case c.committed[i].id != e.id:
+			c.noteFork()
 			c.w.fail("committed", "n%d commits entry %d of term %d, but an entry of term %d was committed there",
 				p.number, i, e.id.term, c.committed[i].id.term)
 		}
 	}
 	v.commit = commit
+}
+
+// noteFork records that the cluster has more than one committed log.
+func (c *safetyChecker) noteFork() {
+	c.forked = c.w.checksOnlyClients()
+	c.w.leaveUndecided("the nodes replaced committed entries, so the reference model no longer applied")
 }
 
 // checkCommitTerm verifies that a leader advances its commit index only to an entry of its own
@@ -335,7 +347,9 @@ func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, chan
 	}
 	c.w.replacements.checkCommit(e.entry, &b)
 	before, changes := c.model.Evicted, len(c.model.Changes)
-	if wrong := c.model.Apply(&b); wrong != "" {
+	if wrong := c.model.Apply(&b); wrong != "" && c.model.AppliedTwice {
+		c.w.failPromise("exactly once", "entry %d: %s", index, wrong)
+	} else if wrong != "" { // a copy in the log need not take effect
 		c.w.fail("exactly once", "entry %d: %s", index, wrong)
 	}
 	for i := range c.model.Changes[changes:] {

@@ -86,15 +86,19 @@ func (c *safetyChecker) recordProposal(p *process, r *request) {
 
 // checkReply compares a node's reply to a write with the reference model.
 func (c *safetyChecker) checkReply(p *process, r *request, e *cluster.Reply) {
-	wrong := ""
+	wrong, fail := "", c.w.fail
 	switch e.Outcome {
 	case cluster.Done:
-		wrong = c.model.Record(p.id, p.epoch, &r.command).CheckResult(e.Result, e.Txn)
+		record := c.model.Record(p.id, p.epoch, &r.command)
+		wrong = record.CheckResult(e.Result, e.Txn)
+		if record.IsInLog() { // an answer before the commit may still turn out to be right
+			fail = c.w.failPromise
+		}
 	case cluster.Refused:
 		wrong = c.model.Record(p.id, p.epoch, &r.command).CheckRefusal()
 	}
 	if wrong != "" {
-		c.w.fail("answer", "n%d answers wrongly: %s; the command is %s", p.number, wrong, model.Text(&r.command))
+		fail("answer", "n%d answers wrongly: %s; the command is %s", p.number, wrong, model.Text(&r.command))
 	}
 }
 

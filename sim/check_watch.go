@@ -71,7 +71,7 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 // and then makes the watcher start a new watch.
 func (c *watcher) checkCompacted(s *watchStream, b *watch.Batch) {
 	if floor := c.w.checks.model.Settings.Floor; c.next > floor || b.Compacted > floor || b.Compacted < c.next {
-		c.w.fail("watch",
+		c.w.failPromise("watch",
 			"watcher %d needs revision %d, and n%d says that %d is the oldest that can be read; by the log it is %d",
 			c.number, c.next, s.node.number, b.Compacted, floor)
 	}

@@ -226,7 +226,7 @@ func (c *bulkClient) list(page *kv.Range, r *plan.Stream) {
 			return
 		}
 		if wrong := c.w.checks.model.DiffRange(page, a.list); wrong != "" {
-			c.w.fail("range", "client %d: %s", c.number, wrong)
+			c.w.failPromise("range", "client %d: %s", c.number, wrong)
 		}
 		if a.list.Count > 1000 {
 			c.w.probe(probeThousandsOfKeys)

@@ -96,7 +96,7 @@ func (c *commandClient) begin(o *plan.Operation) {
 			return
 		}
 		if wrong := c.describeWrongAnswer(k, a, g); wrong != "" {
-			c.w.fail("command", "client %d, operation %d, %s: %s", c.number, k.number, requestText(k), wrong)
+			c.w.failPromise("command", "client %d, operation %d, %s: %s", c.number, k.number, requestText(k), wrong)
 		} else if d.Outcome == policy.Done {
 			c.recordAnswer(&k.command, a)
 		}

@@ -149,7 +149,7 @@ func (c *controller) sendChecked(
 	k.onReturn = func(err error) {
 		if k.emitReturn(last, err); err != errConnectionLost {
 			if wrong := k.checkReturn(err, check); wrong != "" {
-				k.fail("%s; the request is %s", wrong, etcdmodel.Describe(q))
+				k.failPromise("%s; the request is %s", wrong, etcdmodel.Describe(q))
 			}
 		}
 		ended()
@@ -209,7 +209,7 @@ func (c *controller) useLease() {
 	c.sendAndContinue(k, slices.Clone(k.requests), func(r any) {
 		k.updateChecks()
 		if wrong := k.Check(unanswered[0], r, nil); wrong != "" {
-			k.fail("%s; the request is %s", wrong, etcdmodel.Describe(unanswered[0]))
+			k.failPromise("%s; the request is %s", wrong, etcdmodel.Describe(unanswered[0]))
 		}
 		unanswered = unanswered[1:]
 		k.sendsMore = k.sendsMore && len(unanswered) > 0

@@ -202,7 +202,7 @@ func observeCall(q *etcdmodel.LockMessage) (*etcdCall, func(any)) {
 	return k, func(response any) {
 		r := response.(*etcdmodel.LockMessage)
 		if wrong := k.CheckObserved(q, r, last); wrong != "" {
-			k.fail("%s", wrong)
+			k.failPromise("%s", wrong)
 		}
 		last = r.Kv
 	}

@@ -117,7 +117,7 @@ func (c *etcdSession) keepAlive(lease *pb.LeaseGrantResponse) {
 	c.sendOnce(k, func(r any) {
 		k.updateChecks()
 		if wrong := k.Check(q, r, nil); wrong != "" {
-			k.fail("%s; the request is %s", wrong, etcdmodel.Describe(q))
+			k.failPromise("%s; the request is %s", wrong, etcdmodel.Describe(q))
 		} else if k.writeFailed {
 			c.w.probe(probeEtcdSessionOutlasts)
 		}

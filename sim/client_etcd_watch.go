@@ -143,7 +143,7 @@ func (c *etcdWatcher) connect() {
 		r := response.(*pb.WatchResponse)
 		c.emitResponse(r)
 		if wrong := c.receive(s, r); wrong != "" {
-			c.w.fail("watch", "%s, by n%d, watch %d: %s", c.name, s.server.p.number, r.WatchId, wrong)
+			c.w.failPromise("watch", "%s, by n%d, watch %d: %s", c.name, s.server.p.number, r.WatchId, wrong)
 		}
 	}
 	s.onReturn = func(err error) { c.handleEnd(s, err) }

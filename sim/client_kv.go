@@ -128,7 +128,7 @@ func (c *client) begin(k *call) {
 			c.w.lastKeyedCall = k
 		}
 	}
-	if p := c.w.findLeader(o.Target); p != nil {
+	if p := c.w.findTarget(o); p != nil {
 		k.op.Pinned, k.op.Node = true, int(p.number)-1
 	}
 	if o.Do == plan.Transfer {
@@ -143,6 +143,25 @@ func (c *client) begin(k *call) {
 	}
 	k.fillRequest()
 	c.call(&k.rpc)
+}
+
+// findTarget returns the node to which an operation is pinned by its role, or nil. Operations take
+// turns among several such nodes.
+func (w *World) findTarget(o *plan.Operation) *process {
+	if o.Target != plan.Follower && o.Target != plan.Any {
+		return w.findLeader(o.Target)
+	}
+	var choice []*process
+	for _, p := range w.processes {
+		_, isMember := w.budget.latest.Find(p.id)
+		if p.up && isMember && (o.Target == plan.Any || p.role.State != cluster.Leader) {
+			choice = append(choice, p)
+		}
+	}
+	if len(choice) == 0 {
+		return nil
+	}
+	return choice[o.Number%len(choice)]
 }
 
 // fillRequest sets the kind and the arguments of the call's request.
@@ -240,6 +259,7 @@ func (k *call) end(d *policy.Decision, a *answer) {
 		c.transfer = nil
 	}
 	c.w.history.recordReturn(c.w.now, k, d, a)
+	c.w.meter.observeReturn(k.plan, d.Outcome)
 	if k.isFinalCheck {
 		c.w.checkFinalRequest(k, d, a)
 	}

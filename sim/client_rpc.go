@@ -76,10 +76,14 @@ const inFlightUnlimited = 1 << 10
 // have inFlight RPCs in progress, and as many more waiting.
 func (c *rpcClient) reset(sessions bool, inFlight int) {
 	p := c.w.plan
+	backoffMax := int64(500_000_000)
+	if p.Defaults == plan.ProductionDefaults {
+		backoffMax = 250_000_000
+	}
 	var err error
 	c.policy, err = policy.New(policy.Config{
 		Nodes: p.Nodes + p.Spares, Sessions: sessions, Identity: c.random.Next(), BackoffMin: 10_000_000,
-		BackoffMax: 500_000_000, AttemptTime: int64(cmp.Or(c.attemptTime, p.Clients.Attempt)),
+		BackoffMax: backoffMax, AttemptTime: int64(cmp.Or(c.attemptTime, p.Clients.Attempt)),
 		InFlightMax: inFlight, WaitingMax: inFlight,
 	})
 	if err != nil {
@@ -187,7 +191,7 @@ func (w *World) checkRefusal(v *response) bool {
 			k.caller.number, wrong, k.number)
 	}
 	if v.r.list != nil && v.a.Reason == policy.ReasonFutureRevision {
-		w.fail("range", "n%d can't read keys at revision %d, which client %d has seen: it is at revision %d",
+		w.failPromise("range", "n%d can't read keys at revision %d, which client %d has seen: it is at revision %d",
 			v.r.node+1, v.r.list.Revision, k.caller.number, v.a.at)
 	}
 	return w.failure == nil

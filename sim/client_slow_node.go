@@ -1,11 +1,14 @@
 package sim
 
-import "github.com/lockstepdb/lockstep/cluster/client/policy"
+import (
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
 
 // leaveSlowNode does what the real client does after a call was done: it asks its node which nodes
 // are slow, and then others while the retry policy looks for a better one. The queries take no
 // time. A response that names no slow node is dropped, so that clients stay spread over the nodes
-// and followers keep forwarding.
+// and followers keep forwarding. With plan.ProductionDefaults it leads them to the leader.
 func (c *rpcClient) leaveSlowNode(k *rpc, d *policy.Decision) {
 	w := c.w
 	if d.Outcome != policy.Done || k.op.Pinned || !c.policy.Locate(w.now) {
@@ -19,7 +22,7 @@ func (c *rpcClient) leaveSlowNode(k *rpc, d *policy.Decision) {
 			for _, slow := range status.Slow {
 				report.Slow |= 1 << (w.numberOf(slow.ID) - 1)
 			}
-			if report.Slow != 0 {
+			if report.Slow != 0 || w.plan.Defaults == plan.ProductionDefaults {
 				c.policy.Reported(w.now, report)
 			}
 		}

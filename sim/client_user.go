@@ -58,7 +58,7 @@ func (w *World) addUserClients(o *Options) {
 		return
 	}
 	if o.user == nil {
-		w.fail("plan", "the plan needs the clients of the Go test %s: run it with SIMTEST_PLAN=FILE go test",
+		w.failPromise("plan", "the plan needs the clients of the Go test %s: run it with SIMTEST_PLAN=FILE go test",
 			w.plan.User.Test)
 		return
 	}
@@ -245,7 +245,7 @@ func (u *userScheduler) fail(class, format string, args ...any) {
 		return
 	}
 	message := strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " ")
-	u.w.fail("user", "%s", message)
+	u.w.failPromise("user", "%s", message)
 	words := slices.DeleteFunc(strings.FieldsFunc(message, isSeparator), func(word string) bool {
 		return strings.ContainsFunc(word, unicode.IsDigit) || slices.ContainsFunc(u.w.plan.User.Clients,
 			func(name string) bool { return slices.Contains(strings.FieldsFunc(name, isSeparator), word) })
@@ -322,7 +322,7 @@ func (u *userClients) inject(c *userClient, i int, point *usercode.Stack) {
 			}
 		}
 	}
-	w.faults.countInjected(f.Do)
+	w.faults.countInjected(f.Do, nil)
 	w.emit(trace.Event{
 		Kind: trace.Fault, Client: c.rpcs.number, What: string(f.Do), Numbers: numbers{uint64(i)},
 		Text: "for " + f.For.String() + point.Place(),

@@ -357,7 +357,7 @@ func onBatchArrival(w *World, ev *event) {
 		return
 	}
 	if wrong := c.checkBatch(s, b, ev.a == 0); wrong != "" {
-		w.fail("watch", "watcher %d of %s, from revision %d, by n%d: %s",
+		w.failPromise("watch", "watcher %d of %s, from revision %d, by n%d: %s",
 			c.number, c.subject(), c.request.From, s.node.number, wrong)
 		return
 	}

@@ -20,7 +20,8 @@
 //
 // The prefix of a file's name gives its group:
 //
-//   - world*: the event loop and its queue, the phases of a run, the network, the trace, probes.
+//   - world*: the event loop and its queue, the phases of a run, the network, the trace, probes,
+//     the verdict, and the figures that a run measures.
 //   - node_*: a simulated server process with its disk, clock, requests, snapshots, watches,
 //     connections to its peers, its application as a successor, and etcd's port.
 //   - client_*: the workloads: key-value operations, random commands, bulk loads, watches, locks,
@@ -87,6 +88,8 @@
 //	transferee         a leader hands over to the best voter, and retries seldom [transferee]
 //	unanswered         an idle node owes no event, progress, lock or response [etcd, watch]
 //	watch              a watcher gets each change once, in order [watch]
+//
+// A plan with plan.ClientChecks keeps only the checks that call World.failPromise.
 //
 // The other files report errors that no fault explains: [backup, bounds, codec, command, disk,
 // etcd, fatal, forward, founding, handshake, identity, plan, range, release, reply, runaway,

@@ -54,7 +54,14 @@ func (d *disk) fill(nth int) func() {
 // arm makes a disk fault wait for its operation, until undo is called.
 func (d *disk) arm(t *diskTrap) (undo func()) {
 	d.traps = append(d.traps, t)
-	return func() { d.traps = slices.DeleteFunc(d.traps, func(other *diskTrap) bool { return other == t }) }
+	faults := &d.p.w.faults
+	fault := faults.current
+	return func() {
+		if t.nth > 0 {
+			faults.addCaveat(fault, "was skipped: its disk operation did not occur in time")
+		}
+		d.traps = slices.DeleteFunc(d.traps, func(other *diskTrap) bool { return other == t })
+	}
 }
 
 // trapOf converts a plan's disk fault to a diskTrap, which fires at the nth matching disk
@@ -118,7 +125,7 @@ func (d *disk) fire(t *diskTrap, op vfs.Op) error {
 		d.full++
 		return fmt.Errorf("%w: %w", syscall.ENOSPC, errInjected)
 	}
-	d.p.w.faults.countInjected(t.fault)
+	d.p.w.faults.countInjected(t.fault, d.p)
 	switch t.action {
 	case trapError:
 		return fmt.Errorf("%w: %w", syscall.EIO, errInjected)
@@ -161,7 +168,7 @@ func (d *disk) powerLossProbe(op vfs.Op) (probe, bool) {
 func (d *disk) firePersistedTrap() bool {
 	for _, t := range d.traps {
 		if t.persisted && t.countDown() {
-			d.p.w.faults.countInjected(t.fault)
+			d.p.w.faults.countInjected(t.fault, d.p)
 			d.p.w.probe(probeSyncSend)
 			return true
 		}

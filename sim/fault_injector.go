@@ -24,11 +24,13 @@ type faultInjector struct {
 	victims   map[int]uint64   // the process that each fault hit
 	permanent map[int]*process // the victims of faults that are never healed
 	late      []*plan.Fault    // the active Late faults
+	attempted []bool           // by fault: its time and its trigger have come
 }
 
 func (f *faultInjector) init(w *World) {
 	f.w, f.seed, f.streams, f.injected = w, w.plan.Seed, map[int]*plan.Stream{}, map[string]int{}
 	f.undo, f.victims, f.permanent = map[int]func(){}, map[int]uint64{}, map[int]*process{}
+	f.attempted = make([]bool, len(w.plan.Faults))
 }
 
 // stream returns a fault's random stream. The stream is derived from the fault's kind and time, not
@@ -103,21 +105,28 @@ func (f *faultInjector) pickTarget(t plan.Target) *process {
 // schedules its healing unless it is permanent. p is nil if the fault has no victim.
 func (f *faultInjector) begin(i int, p *process) {
 	fault := &f.w.plan.Faults[i]
-	f.current = i
+	f.current, f.attempted[i] = i, true
+	leader := f.w.leader()
 	if p == nil && fault.Node != "" {
+		f.addCaveat(i, "was skipped: no running node had its role")
+		f.w.meter.observeFault(fault, nil, nil)
 		return
 	}
+	wasDown := p != nil && !p.isAlive()
 	undo, done := f.apply(fault, p)
 	if !done {
+		f.addCaveat(i, "was skipped: its victim did not allow it, or too few voters would have kept their data")
 		return
 	}
 	if !isDiskTrap(fault) {
 		f.injected[string(fault.Do)]++
+		f.w.meter.observeFault(fault, p, leader)
 	}
 	f.record(i, fault, p)
 	if fault.Stays {
 		f.makePermanent(i, fault, p)
 	}
+	f.noteIfWeakened(i, wasDown, leader != nil)
 	if undo == nil {
 		f.w.noteFault(fault, 0)
 		return
@@ -178,9 +187,12 @@ func isDiskTrap(fault *plan.Fault) bool {
 	return false
 }
 
-// countInjected counts a fault as injected. It is for disk faults that count only once the
-// operation that they wait for occurs.
-func (f *faultInjector) countInjected(kind plan.Kind) { f.injected[string(kind)]++ }
+// countInjected counts a fault of process p as injected. It is for disk faults that count only once
+// the operation that they wait for occurs.
+func (f *faultInjector) countInjected(kind plan.Kind, p *process) {
+	f.injected[string(kind)]++
+	f.w.meter.observeFault(&plan.Fault{Do: kind}, p, f.w.leader())
+}
 
 // makePermanent marks the plan's fault i as never healed, if the cluster survives the permanent
 // loss of process p.
@@ -200,6 +212,7 @@ var permanentFaultProbes = map[plan.Kind]probe{
 // permanent faults if the unaffected nodes are not a quorum, which a membership change can cause.
 func (f *faultInjector) healAll() {
 	f.awaitingCandidate, f.awaitingMoment = nil, nil
+	f.noteUnattempted()
 	keepPermanent := f.w.canLose(nil)
 	for i := range f.w.plan.Faults {
 		if p := f.permanent[i]; p != nil && keepPermanent {
@@ -207,6 +220,7 @@ func (f *faultInjector) healAll() {
 			continue
 		} else if p != nil {
 			p.permanentFault = ""
+			f.addCaveat(i, doesNotStay)
 		}
 		f.heal(i)
 	}

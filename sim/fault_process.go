@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -17,9 +18,13 @@ const retransmitMax = 500_000_000
 // and other faults may have used up that tolerance.
 func (f *faultInjector) freeze(p *process) (undo func()) {
 	wake, began, incarnation := f.suspend(p), f.w.now, p.incarnation
+	fault := f.current
 	return func() {
-		if slept := f.w.now - began; p.incarnation == incarnation &&
-			(!f.w.plan.Node.LeaseReads || slept > f.w.electionTimeout()/4) {
+		switch slept := f.w.now - began; {
+		case p.incarnation != incarnation:
+		case f.w.plan.Node.LeaseReads && slept <= f.w.electionTimeout()/4:
+			f.addCaveat(fault, "left the clock running: leader leases can't detect so short a freeze")
+		default:
 			p.clock.rewind(f.w.now, slept)
 		}
 		wake()
@@ -106,9 +111,7 @@ func (f *faultInjector) applyToProcess(fault *plan.Fault, p *process) (undo func
 	case plan.DiskFluctuates:
 		return f.fluctuateFreeSpace(fault, p)
 	case plan.Drift:
-		limit := f.driftMax()
-		p.clock.drift(f.w.now, int64(fault.PPM), limit)
-		return func() { p.clock.drift(f.w.now, -int64(fault.PPM), limit) }
+		return f.drift(fault, p)
 	case plan.ClockJump:
 		p.clock.jump(f.w.now, int64(fault.Latency))
 		p.wake(0)
@@ -129,13 +132,31 @@ func (p *process) drawLateness() (late int64) {
 	return late
 }
 
-// driftMax returns the largest drift of a clock, in parts per million. With leader leases or lock
-// clients, two clocks must stay within an eighth of each other, which is a node's default bound.
-func (f *faultInjector) driftMax() int64 {
-	if f.w.plan.Node.LeaseReads || f.w.plan.Clients.Holders > 0 {
-		return 60_000
+// drift changes the rate of a clock until undo.
+func (f *faultInjector) drift(fault *plan.Fault, p *process) (undo func()) {
+	number := f.current
+	change := func(sign int64) {
+		if fault.Beyond {
+			p.clock.driftsBeyond += sign
+		}
+		limit := int64(plan.DriftMax)
+		if p.clock.driftsBeyond > 0 {
+			limit = plan.DriftBeyondMax
+		} else if f.w.plan.Node.LeaseReads || f.w.plan.Clients.Holders > 0 {
+			limit = plan.DriftWithLeasesMax
+		}
+		p.clock.drift(f.w.now, sign*int64(fault.PPM), limit)
+		if p.clock.ppm == p.clock.requestedPPM {
+			return
+		}
+		text := fmt.Sprintf("was weakened: a clock's drift was limited to %d%%", limit/10_000)
+		if limit < plan.DriftBeyondMax {
+			text += "; beyond: true lifts that limit"
+		}
+		f.addCaveat(number, text)
 	}
-	return 500_000
+	change(1)
+	return func() { change(-1) }
 }
 
 // crash cuts a process's power and restarts it after down nanoseconds.

@@ -8,6 +8,7 @@ type clock struct {
 	// ppm is the drift in parts per million, within the plan's limit.
 	ppm          int64
 	requestedPPM int64 // the sum of the drifts that active faults ask for
+	driftsBeyond int64 // how many of those faults have plan.Fault.Beyond
 	frozenNanos  int64 // the total time for which the clock was frozen
 	thawedAt     int64 // the reading when the last freeze ended; 0 if there was none
 }

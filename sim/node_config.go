@@ -48,6 +48,9 @@ func (p *process) config(epoch uint64) cluster.Config {
 	c := configOf(&p.w.plan.Node)
 	c.ID, c.Epoch, c.Machine, c.Logger = p.id, epoch, p.machineOptions(), raftLogger{p}
 	c.ProgressNanos = c.TickNanos // each chunk of a snapshot is reported
+	if p.w.plan.Defaults == plan.ProductionDefaults {
+		c.ProgressNanos = 500_000_000 // transport.ProgressReportInterval
+	}
 	c.ReadsLog, c.Wakes = !p.runsOlderRelease(), !p.runsOlderRelease()
 	c.IgnoreSlowNodes = !p.avoidsSlowNodes()
 	c.MemoryBytes, c.MemoryLimit = p.memoryBytes(), cmp.Or(2*p.memoryBytes(), uint64(p.w.plan.Cost.MemoryBytes))

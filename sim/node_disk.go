@@ -110,6 +110,9 @@ func (d *disk) intercept(op vfs.Op) error {
 	}
 	d.p.w.emit(trace.Event{Kind: trace.Disk, Node: d.p.number, What: string(op.Kind), Text: op.Name,
 		Numbers: numbers{uint64(op.Off), uint64(op.Len), xxhash.Sum64(op.Data)}})
+	if op.Kind == vfs.OpSync {
+		d.p.w.meter.observeSync()
+	}
 	if d.full > 0 && (op.Kind == vfs.OpWrite || op.Kind == vfs.OpPreallocate || op.Kind == vfs.OpCreate) {
 		return fmt.Errorf("%w: %w", syscall.ENOSPC, errInjected)
 	}

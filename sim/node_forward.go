@@ -7,6 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/internal/peering"
+	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // This file is the wire for forwarded requests. The queues at both ends and the codecs are those of
@@ -107,7 +108,11 @@ func (p *process) Forward(f *replica.Forward) {
 func (c *forwardConn) wakeSender() {
 	if w := c.from.w; !c.sending {
 		c.sending = true
-		w.after(w.network.links[c.from.number][c.to.number].Between(0, forwardQueueTimeMax), onForwardSend, 0, 0, c)
+		waitMax := int64(forwardQueueTimeMax)
+		if w.plan.Defaults == plan.ProductionDefaults { // as long as other wake-ups
+			waitMax = 20_000
+		}
+		w.after(w.network.links[c.from.number][c.to.number].Between(0, waitMax), onForwardSend, 0, 0, c)
 	}
 }
 
@@ -166,6 +171,7 @@ func onForwardSend(w *World, ev *event) {
 // write adds a packet to the pipe, and returns when it arrives.
 func (t *pipe) write(from, to *process, packet []byte) (arrival int64) {
 	t.packets = append(t.packets, packet)
+	from.w.meter.observeMessage(len(packet))
 	n, wait := &from.w.network, int64(0)
 	if !t.overtakes {
 		wait = n.queueWait(from.number, to.number, len(packet))

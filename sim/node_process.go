@@ -259,6 +259,7 @@ func (p *process) OnRole(r cluster.Role) {
 	})
 	if r.State == cluster.Leader && r.Term > p.w.lastLeaderTerm {
 		p.w.lastLeaderTerm = r.Term
+		p.w.meter.observeElection(p)
 		p.w.history.recordLeader(p.w.now, fmt.Sprintf("n%d", p.number))
 	}
 	if r.State == cluster.Candidate || r.State == cluster.PreCandidate {

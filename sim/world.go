@@ -9,7 +9,6 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/plan"
-	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
 // Failure is the first violation that a run found.
@@ -31,7 +30,13 @@ func (f *Failure) Error() string { return f.Kind + ": " + f.Message }
 // Result is the outcome and the statistics of a run.
 type Result struct {
 	// Failure is nil if the run passed.
-	Failure    *Failure
+	Failure *Failure
+	// Undecided says why a run with plan.ClientChecks has not passed, although it has no Failure.
+	Undecided string
+	// Caveats has a sentence for each of the plan's relaxations, and for each fault that was
+	// weakened or skipped.
+	Caveats    []string
+	Figures    Figures
 	TraceHash  uint64
 	Events     uint64 // the number of scheduled events that ran
 	Simulated  int64  // simulated time, in nanoseconds
@@ -91,6 +96,7 @@ type World struct {
 	operator       replacementOperator
 	eventLog       eventLog
 	history        historyRecorder
+	meter          meter
 	jitter         jitterReader
 	reported       map[sentReport]promise // what each report has implied
 	lastKeyedCall  *call                  // the latest write with a request key
@@ -104,10 +110,12 @@ type World struct {
 	nudges int
 
 	failure     *Failure
-	probeCounts []int // by probe
-	healed      bool  // the phase with faults is over
-	silent      bool  // the clients' requests are dropped; see plan.Plan.Silence
-	finished    bool  // the run is over
+	undecided   string   // see Result
+	caveats     []string // see Result
+	probeCounts []int    // by probe
+	healed      bool     // the phase with faults is over
+	silent      bool     // the clients' requests are dropped; see plan.Plan.Silence
+	finished    bool     // the run is over
 }
 
 // runMu serializes runs, because they share crypto/rand.Reader and cachedBuffers.
@@ -129,11 +137,15 @@ const eventsMax = 50_000_000
 
 // Run simulates p until it completes or a check fails. p must be valid. Concurrent calls run one at
 // a time, because Run replaces crypto/rand.Reader to make the nodes' randomness repeatable. It
-// turns on the assertions of all nodes in the process; one that fails panics.
+// turns on the assertions of all nodes in the process; one that fails panics. With
+// plan.ClientChecks they are off until Run returns.
 func Run(p *plan.Plan, o Options) Result {
 	invariant.Configure(true)
 	runMu.Lock()
 	defer runMu.Unlock()
+	if p.Checks == plan.ClientChecks {
+		defer invariant.Suspend()()
+	}
 	w := newWorld(p, o)
 	w.takeBuffers()
 	defer w.useJitter()()
@@ -145,6 +157,9 @@ func Run(p *plan.Plan, o Options) Result {
 	defer func() {
 		if panicking && o.Lost != nil {
 			w.history.h.Sort()
+			if w.checksOnlyClients() {
+				w.checkLinearizability()
+			}
 			if w.running != nil && w.failure == nil {
 				w.failure = &Failure{Kind: "panic", Message: fmt.Sprint("during an event of n", w.running.number), At: w.now}
 			}
@@ -164,6 +179,8 @@ func Run(p *plan.Plan, o Options) Result {
 
 func newWorld(p *plan.Plan, o Options) *World {
 	w := &World{plan: p, probeCounts: make([]int, len(probes)), reported: map[sentReport]promise{}}
+	w.caveats = p.Relaxations()
+	w.meter.init(w)
 	w.eventLog.init(&o)
 	w.network.init(w)
 	w.checks.init(w)
@@ -285,16 +302,6 @@ func (w *World) electionTimeout() int64 {
 	return int64(w.plan.Node.Tick) * int64(w.plan.Node.ElectionTicks)
 }
 
-// fail ends the run with a failure of the named check. Only the first failure is kept. See
-// contradictionChecker for the runs in which most checks are off. The timeline highlights what
-// the message names in forms such as "n3", "entry 71" and "revision 9".
-func (w *World) fail(kind, format string, args ...any) {
-	if w.failure == nil && (!w.contradictions.lost || kind == "contradiction" || kind == "fatal" || kind == "start") {
-		w.failure = &Failure{Kind: kind, Message: w.nameSuccessors(fmt.Sprintf(format, args...)), At: w.now}
-		w.emit(trace.Event{Kind: trace.Fail, What: kind, Text: w.failure.Message})
-	}
-}
-
 // onReseed derives all random streams from the seed ev.a.
 func onReseed(w *World, ev *event) {
 	w.network.seed(ev.a, len(w.network.links))
@@ -315,7 +322,11 @@ func (w *World) finish() Result {
 	}
 	if w.failure == nil && w.healed && w.isQuiescent() {
 		w.checks.checkFinalState()
-		w.checkDamageIsNoticed()
+		if !w.checksOnlyClients() {
+			w.checkDamageIsNoticed()
+		}
+	} else if w.finished && !w.hasUserClients() {
+		w.leaveUndecided("the run ended before the clients' final reads")
 	}
 	if w.failure == nil && !w.contradictions.lost {
 		w.checkLinearizability()
@@ -325,7 +336,11 @@ func (w *World) finish() Result {
 
 func (w *World) buildResult() Result {
 	h := &w.history.h
+	if w.failure != nil {
+		w.undecided = ""
+	}
 	return Result{
+		Undecided: w.undecided, Caveats: w.caveats, Figures: w.meter.figures(),
 		Failure: w.failure, TraceHash: w.eventLog.hash.Sum(), Events: w.events, Simulated: w.now,
 		Operations: len(h.Operations), Outcomes: w.history.outcomes, Faults: w.faults.injected,
 		Probes: w.reachedByName(), History: h, Steps: w.nodeSteps, Porcupine: w.history.porcupine,

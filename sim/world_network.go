@@ -114,7 +114,11 @@ func (n *network) latency(from, to uint64) int64 {
 func (n *network) drawLatency(from, to uint64) (d, late int64) {
 	p := &n.w.plan.Network
 	random := n.links[from][to]
-	d = random.Between(int64(p.LatencyMin), int64(p.LatencyMax)) + n.slow[from] + n.slow[to]
+	least, most := p.LatencyMin, p.LatencyMax
+	if from == 0 || to == 0 {
+		least, most = n.w.plan.ClientLatency()
+	}
+	d = random.Between(int64(least), int64(most)) + n.slow[from] + n.slow[to]
 	late = random.Between(0, int64(p.ReorderMax))
 	if !random.Hit(p.ReorderPPM) {
 		late = 0
@@ -138,6 +142,7 @@ func (n *network) transmit(from, to uint64, bytes int) int64 {
 // transmitChunk draws the time from one chunk of a snapshot to the next. It omits reordering: a
 // real sender does not wait for each chunk, so the delays of late chunks don't add up.
 func (n *network) transmitChunk(from, to uint64, bytes int) int64 {
+	n.w.meter.observeMessage(bytes)
 	wait := n.queueWait(from, to, bytes)
 	d, _ := n.drawLatency(from, to)
 	return wait + d
@@ -161,8 +166,8 @@ func (n *network) queueWait(from, to uint64, bytes int) int64 {
 
 // clientLatency draws, from a client's own random stream, the delay between that client and p.
 func (p *process) clientLatency(random *plan.Stream) int64 {
-	n := &p.w.plan.Network
-	return random.Between(int64(n.LatencyMin), int64(n.LatencyMax)) + p.w.network.slow[p.number] + p.cpuWait()
+	least, most := p.w.plan.ClientLatency()
+	return random.Between(int64(least), int64(most)) + p.w.network.slow[p.number] + p.cpuWait()
 }
 
 // arrival draws the arrival time of a peer message. If the plan asks for it, the link preserves
@@ -191,6 +196,7 @@ func (n *network) send(from *process, m *raftpb.Message) {
 	}
 	k := n.pack(from, m)
 	n.w.emitMessage(trace.Send, k.from, k.to, k, m)
+	n.w.meter.observeMessage(len(k.bytes))
 	if n.drawLoss(k) {
 		n.w.emitMessage(trace.Lose, k.from, k.to, k, m)
 		n.w.promptness.disturb(unreachableDelayMax)

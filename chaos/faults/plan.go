@@ -117,6 +117,9 @@ func (f *Fault) validate(p *Plan) error {
 	if f.At < 0 || f.For < 0 || f.At > plan.DurationMax || f.For > plan.DurationMax {
 		return fmt.Errorf("at %v for %v", f.At, f.For)
 	}
+	if f.Jitter != 0 {
+		return errors.New("only the simulator has the field jitter; add it to the field at")
+	}
 	if !slices.Contains(Kinds(), f.Do) && !slices.Contains(plan.Kinds(), f.Do) {
 		return fmt.Errorf("unknown fault %q; the kinds are %v", f.Do, Kinds())
 	}

@@ -334,6 +334,9 @@ func commands(c Checked) []command {
 // warnings returns what a reader must know before trusting the verdict.
 func warnings(c Checked) []string {
 	var list []string
+	for _, note := range c.RunNotes {
+		list = append(list, asSentence(note))
+	}
 	if c.History.Origin.Untimed {
 		list = append(list, "The history has no timestamps. Times on this page, such as #4, are positions in the "+
 			"file and show only the order of events.")

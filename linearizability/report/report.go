@@ -36,6 +36,8 @@ type Checked struct {
 	// shows no pass, even for a linearizable history. RunPage is a relative link to that test's own
 	// page, or empty. The other formats are only about the history, and ignore both.
 	RunFailure, RunPage string
+	// RunNotes are facts about that test which a page shows next to the verdict.
+	RunNotes []string
 }
 
 // Error reports a result that does not match its history. Nothing was written.

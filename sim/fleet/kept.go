@@ -8,6 +8,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
+	"github.com/lockstepdb/lockstep/sim"
 	"github.com/lockstepdb/lockstep/sim/timeline"
 )
 
@@ -48,7 +49,11 @@ func (r *Recording) writeKept(report Report, story []timeline.Sentence) error {
 		short.Detail = "" // the stack has its own file
 		report.Failure = &short
 	}
-	report.Nanoseconds = 0 // depends on the machine
+	if report.Panicked != nil {
+		report.Panicked = &Failure{Kind: Panic, Message: report.Panicked.Message, At: report.Panicked.At}
+	}
+	report.Figures = sim.Figures{} // too large
+	report.Nanoseconds = 0         // depends on the machine
 	text, err := json.MarshalIndent(Kept{
 		Version: r.Version, Replay: r.Replay, PlanHash: PlanHash(r.File), TraceHash: Hash(report.TraceHash),
 		Report: report, Story: story,

@@ -116,9 +116,12 @@ func (r *Recording) Run() (Report, error) {
 	if stopped && result.Failure == nil {
 		return result, t.close()
 	}
-	if result.Failure != nil && result.Failure.Kind == Panic {
-		fmt.Fprintf(o.Trace, "panic: %s\n", result.Failure.Message)
-		err = writeStack(r.Dir, result.Failure)
+	if f := result.panic(); f != nil {
+		fmt.Fprintf(o.Trace, "panic: %s\n", f.Message)
+		err = writeStack(r.Dir, f)
+	}
+	for _, text := range r.Plan.Relaxations() {
+		fmt.Fprintf(o.Trace, "note: %s\n", text)
 	}
 	in := r.timelineInput(h, &result, &events)
 	err = errors.Join(err, t.close(), r.writeReports(in))
@@ -177,6 +180,7 @@ func (r *Recording) timelineInput(h *history.History, result *Report, events *ti
 	in := &timeline.Input{
 		Title: fmt.Sprintf("seed %d", r.Plan.Seed), Plan: r.Plan, Events: events.Events(), Missing: events.Missing(),
 		History: h, Replay: r.Replay, Version: r.Version, TraceHash: Hash(result.TraceHash),
+		Undecided: result.Undecided, Caveats: result.Caveats,
 	}
 	if f := result.Failure; f != nil {
 		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}
@@ -217,7 +221,7 @@ func (r *Recording) writeHistory(h *history.History, in *timeline.Input) error {
 		return err
 	}
 	h.Origin.File = HistoryName
-	checked := report.Checked{History: h, Command: r.Check, RunPage: LanesName}
+	checked := report.Checked{History: h, Command: r.Check, RunPage: LanesName, RunNotes: r.Plan.Relaxations()}
 	if f := in.Failure; f != nil {
 		checked.RunFailure = fmt.Sprintf("The check “%s” reports: %s.", f.Kind, f.Message)
 	}

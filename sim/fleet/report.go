@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
+	"github.com/lockstepdb/lockstep/sim"
 )
 
 // The kinds of failures that are detected from outside a run. Package sim defines the others.
@@ -61,6 +62,13 @@ type Report struct {
 	CPU time.Duration `json:"cpu,omitempty"`
 	// Hits lists the injected faults in order of time, if the Task asks for them.
 	Hits []Hit `json:"hits,omitempty"`
+	// Undecided, Caveats and Figures are those of sim.Result. A worker reports Figures only if the
+	// Task asks for them.
+	Undecided string      `json:"undecided,omitempty"`
+	Caveats   []string    `json:"caveats,omitempty"`
+	Figures   sim.Figures `json:"figures,omitzero"`
+	// Panicked describes a panic in a run with plan.ClientChecks, in which a panic is no Failure.
+	Panicked *Failure `json:"panicked,omitempty"`
 	// Twice is set if the function Run ran the seed a second time to check determinism.
 	Twice bool `json:"-"`
 	// Stopped is set if Recording.Stop ended the run.
@@ -77,6 +85,14 @@ func (r *Report) FailureSignature() FailureSignature {
 		return FailureSignature{}
 	}
 	return FailureSignature{r.Failure.Kind, r.Failure.Contradiction}
+}
+
+// panic returns the panic that has ended the run, or nil.
+func (r *Report) panic() *Failure {
+	if r.Failure != nil && r.Failure.Kind == Panic {
+		return r.Failure
+	}
+	return r.Panicked
 }
 
 // Hash formats a trace hash.

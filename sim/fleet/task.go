@@ -26,6 +26,8 @@ type Task struct {
 	// Hits asks for the time and the victim of each injected fault in Report.Hits, which costs some
 	// time.
 	Hits bool `json:"hits,omitempty"`
+	// Figures asks for Report.Figures, which has a number for each operation.
+	Figures bool `json:"figures,omitempty"`
 	// Keep is the directory in which the run is saved; see Recording. If it is empty, nothing is
 	// saved.
 	Keep string `json:"keep,omitempty"`
@@ -71,6 +73,9 @@ func (s Simulator) RunSeed(task Task) (Report, error) {
 	}
 	r, _ := s.simulate(p, o)
 	r.Hits = hits
+	if !task.Figures {
+		r.Figures = sim.Figures{}
+	}
 	return r, nil
 }
 
@@ -90,10 +95,19 @@ func (s Simulator) simulate(p *plan.Plan, o sim.Options) (r Report, h *history.H
 	defer func() {
 		if v := recover(); v != nil {
 			r, h = reportOf(&lost), lost.History
-			r.Failure = panicFailure(v)
-			r.Failure.At = lost.Simulated
-			if f := lost.Failure; f != nil && f.Kind == Panic {
-				r.Failure.Message += ", " + f.Message
+			f := panicFailure(v)
+			f.At = lost.Simulated
+			if r.Failure != nil && r.Failure.Kind == Panic {
+				f.Message += ", " + r.Failure.Message
+				r.Failure = nil
+			}
+			switch {
+			case p.Checks != plan.ClientChecks:
+				r.Failure = f
+			case r.Failure == nil:
+				r.Panicked, r.Undecided = f, "panic: "+f.Message
+			default: // a client was harmed before the panic
+				r.Panicked = f
 			}
 		}
 		r.Seed, r.Nanoseconds = p.Seed, time.Since(started).Nanoseconds()
@@ -109,7 +123,7 @@ func reportOf(result *sim.Result) Report {
 	r := Report{
 		TraceHash: result.TraceHash, Events: result.Events, Simulated: result.Simulated, Operations: result.Operations,
 		Steps: result.Steps, Outcomes: result.Outcomes, Faults: result.Faults, Probes: result.Probes,
-		Porcupine: result.Porcupine,
+		Porcupine: result.Porcupine, Undecided: result.Undecided, Caveats: result.Caveats, Figures: result.Figures,
 	}
 	if f := result.Failure; f != nil {
 		r.Failure = &Failure{Kind: f.Kind, Message: f.Message, At: f.At, Contradiction: f.Contradiction}

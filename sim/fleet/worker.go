@@ -71,7 +71,7 @@ func (p *workerSlot) run(ctx context.Context, task Task) (Report, error) {
 		p.stop()
 		return Report{Seed: task.Seed, Failure: failure}, err
 	}
-	if f := a.Report.Failure; f != nil && f.Kind == Panic {
+	if a.Report.panic() != nil {
 		p.stop() // a panic may have left state that would affect the next run
 	}
 	if a.Error != "" {

@@ -16,6 +16,10 @@ type Clients struct {
 	Sessions bool     `yaml:"sessions"`
 	Attempt  Duration `yaml:"attempt"`  // the timeout of one attempt
 	Deadline Duration `yaml:"deadline"` // the timeout of an operation with all its attempts
+	// LatencyMin and LatencyMax bound the one-way delay between a client and a node; see
+	// Plan.ClientLatency.
+	LatencyMin Duration `yaml:"latency_min,omitempty"`
+	LatencyMax Duration `yaml:"latency_max,omitempty"`
 	// Padding is the number of bytes added to values.
 	Padding int `yaml:"padding,omitempty"`
 	// PaddingEvery, if set to n, applies Padding only to every nth operation's value; 0 pads all
@@ -53,12 +57,24 @@ type Clients struct {
 	Commands Commands `yaml:"commands,omitempty"`
 }
 
+// ClientLatency returns the bounds of the one-way delay between a client and a node. Clients
+// without a latency of their own share the network's, unless the plan has ProductionDefaults.
+func (p *Plan) ClientLatency() (least, most Duration) {
+	if p.Clients.LatencyMax == 0 && p.Defaults != ProductionDefaults {
+		return p.Network.LatencyMin, p.Network.LatencyMax
+	}
+	return p.Clients.LatencyMin, p.Clients.LatencyMax
+}
+
 func (c *Clients) validate() error {
 	switch {
 	case c.Count < 1 || c.Count > ClientsMax:
 		return fmt.Errorf("%d clients; 1 to %d", c.Count, ClientsMax)
-	case c.Pipeline < 1 || c.Pipeline > 16:
-		return fmt.Errorf("a pipeline of %d; 1 to 16", c.Pipeline)
+	case c.Pipeline < 1 || c.Pipeline > PipelineMax:
+		return fmt.Errorf("a pipeline of %d; 1 to %d", c.Pipeline, PipelineMax)
+	case c.LatencyMin < 0 || c.LatencyMax < c.LatencyMin:
+		return fmt.Errorf("clients: latency_min %v and latency_max %v; latencies need 0 <= least <= most",
+			c.LatencyMin, c.LatencyMax)
 	case c.Watchers < 0 || c.Watchers > WatchersMax:
 		return fmt.Errorf("%d watchers; up to %d", c.Watchers, WatchersMax)
 	case c.Holders < 0 || c.Holders > HoldersMax:

@@ -233,7 +233,7 @@ func (d *generator) drawOperations() {
 // to the time in which the nodes commit and apply the write. Only then can a read see too little or
 // too much.
 func (d *generator) chaseWrite(o, before *Operation) {
-	if o.Do.isRead() && o.Target == "" && before.Do.isWrite() {
+	if o.Do.IsRead() && o.Target == "" && before.Do.IsWrite() {
 		o.Key, o.At = before.Key, min(d.p.Safety, before.At+d.duration(0, 2*d.p.roundTrip()+50*milli))
 	}
 }

@@ -30,7 +30,7 @@ func (d *generator) drawPastReadsAndRequestKeys() {
 			if o.Do == Pages && s.Below(2) == 0 {
 				o.Node = 1 + s.Below(d.p.Nodes)
 			}
-		case o.Do.isWrite() && keyed > 0 && s.Below(keyed) == 0:
+		case o.Do.IsWrite() && keyed > 0 && s.Below(keyed) == 0:
 			o.Keyed = true
 			if s.Below(again) == 0 {
 				more = append(more, Operation{

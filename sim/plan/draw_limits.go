@@ -24,7 +24,7 @@ func (d *generator) drawIdle() bool {
 	}
 	operations := slices.DeleteFunc(p.Operations, func(o Operation) bool {
 		// A client that repeats a request key after its lifetime has no guarantee.
-		return o.Keyed || o.Node != 0 || o.Target != "" || !o.Do.isRead() && !o.Do.isWrite()
+		return o.Keyed || o.Node != 0 || o.Target != "" || !o.Do.IsRead() && !o.Do.IsWrite()
 	})
 	idle := Idle{At: minute, For: pick(s, 3, 11, 11, 16, 16, 16, Duration(60)) * minute}
 	if idle.For < 60*minute {
@@ -85,7 +85,7 @@ func (d *generator) drawLargeStore() bool {
 	n.SnapshotEntries, n.SnapshotBytes = max(n.SnapshotEntries, 40), 0
 	p.Clients.Watchers = pick(s, 0, 1, 2)
 	p.Operations = slices.DeleteFunc(p.Operations, func(o Operation) bool {
-		return o.Do.isWrite() && o.Number != p.Clients.Empty && s.Below(len(p.Operations)) > 100
+		return o.Do.IsWrite() && o.Number != p.Clients.Empty && s.Below(len(p.Operations)) > 100
 	})
 	return true
 }

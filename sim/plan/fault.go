@@ -168,8 +168,9 @@ const (
 
 	// Faults of clocks.
 
-	// Drift [Node, PPM] speeds the clock up, or slows it down if PPM is negative; with lease reads
-	// the sum of all drifts is clamped to what leader leases tolerate.
+	// Drift [Node, PPM, Beyond] speeds the clock up, or slows it down if PPM is negative. The sum
+	// of a node's drifts is limited to 50%, and in a plan with lease reads or lock clients to 6%,
+	// which leases tolerate. Beyond raises the limit to 90%.
 	Drift Kind = "drift"
 	// ClockJump [Node, Latency] sets the clock forward, as after a suspended virtual machine; not
 	// allowed with lease reads, which trust clocks.
@@ -269,6 +270,7 @@ func Moments() []Moment { return slices.Concat(commonMoments, replacementMoments
 // in the field After.
 type Fault struct {
 	At     Duration `yaml:"at"`                    // the start, in simulated time, such as 1.5s
+	Jitter Duration `yaml:"jitter,omitempty"`      // each seed adds up to this much to At
 	When   Moment   `yaml:"when,omitempty"`        // an event to wait for, from At on
 	After  Duration `yaml:"after,omitempty"`       // the delay after that event
 	For    Duration `yaml:"for,omitempty"`         // the time until the fault is healed
@@ -300,7 +302,7 @@ type Fault struct {
 	// then ignored.
 	Stays bool `yaml:"stays,omitempty"`
 	// Beyond makes a Wipe or Rot fault happen even if the cluster cannot survive the loss of the
-	// node's data. Otherwise such a fault is skipped.
+	// node's data. Otherwise such a fault is skipped. It lets a Drift exceed what leases tolerate.
 	Beyond bool `yaml:"beyond,omitempty"`
 }
 
@@ -338,6 +340,14 @@ const (
 func Damages() []string {
 	return []string{FileMissing, FileCut, FileZeroed, FileExtended, FileOlder, FileForeign}
 }
+
+// The limits of a clock's drift, in parts per million. Within DriftWithLeasesMax, two clocks differ
+// by less than an eighth, which is a node's default bound.
+const (
+	DriftWithLeasesMax = 60_000
+	DriftMax           = 500_000
+	DriftBeyondMax     = 900_000
+)
 
 // permanentKinds are the faults that may have the field Stays.
 var permanentKinds = []Kind{Crash, Isolate, DiskHang, MTU, CutAppend, CutForward}
@@ -423,10 +433,10 @@ func (f *Fault) validate(p *Plan) error {
 		}
 		return requires(f.PPM > 0 && f.PPM <= 1_000_000, "ppm from 1 to 1000000")
 	case Drift:
-		if err := requires(f.PPM != 0 && f.PPM > -500_000 && f.PPM < 500_000, "ppm within half a million"); err != nil {
-			return err
-		}
-		return f.validateTarget(p)
+		size := max(f.PPM, -f.PPM)
+		allowed := size < DriftMax || (f.Beyond && size <= DriftBeyondMax)
+		return cmp.Or(requires(size > 0 && allowed, "ppm within half a million, or with beyond up to 900000"),
+			f.validateTarget(p))
 	case ClientDies:
 		return requires(f.Client >= 1 && f.Client <= p.Clients.Count, "a client")
 	case UserPause, UserCrash, UserCut:

@@ -70,7 +70,9 @@ type Node struct {
 }
 
 // validate returns an error for the first option that a node would reject.
-func (n *Node) validate() error {
+func (n *Node) validate(defaults Defaults) error {
+	lacksSnapshotEntries := n.SnapshotEntries < 1 && n.Knobs.SnapshotEntries == 0
+	lacksTailEntries := n.TailEntries < 1 && n.Knobs.TailEntries == 0
 	switch {
 	case n.Tick < tickMin:
 		return fmt.Errorf("a tick of %v; at least %v", n.Tick, tickMin)
@@ -82,7 +84,7 @@ func (n *Node) validate() error {
 	case n.RebuildDeletes > BulkKeysMax || n.RequestKeyTime > DurationMax:
 		return fmt.Errorf("rebuild_deletes %d and request_key_time %v; up to %d and %v",
 			n.RebuildDeletes, n.RequestKeyTime, BulkKeysMax, DurationMax)
-	case n.SnapshotEntries < 1 && n.Knobs.SnapshotEntries == 0 || n.TailEntries < 1 && n.Knobs.TailEntries == 0:
+	case (lacksSnapshotEntries || lacksTailEntries) && defaults != ProductionDefaults:
 		return fmt.Errorf("snapshot_entries %d and tail_entries %d; at least 1, or 0 with the knob of that name",
 			n.SnapshotEntries, n.TailEntries)
 	case n.FoundingVersion < 0 || n.FoundingVersion > FoundingVersionMax:

@@ -41,13 +41,13 @@ const (
 	Command Action = "command"
 )
 
-// isRead reports whether the action only reads.
-func (a Action) isRead() bool {
+// IsRead reports whether the action only reads.
+func (a Action) IsRead() bool {
 	return a == Get || a == GetFollower || a == GetStale || a == List || a == Pages || a == Past
 }
 
-// isWrite reports whether the action writes keys.
-func (a Action) isWrite() bool {
+// IsWrite reports whether the action writes keys.
+func (a Action) IsWrite() bool {
 	return slices.Contains([]Action{Put, PutAbsent, PutPresent, Swap, Delete, DeleteSwap, Txn, Clear}, a)
 }
 
@@ -58,9 +58,10 @@ type Operation struct {
 	Do     Action   `yaml:"do"`
 	Key    string   `yaml:"key,omitempty"`
 	Node   int      `yaml:"node,omitempty"`
-	// Target, if it is Leader or Deposed, sends all attempts to the node that has that role when
-	// the call begins. If Target is empty, an action that asks a particular node goes to the field
-	// Node, and any other to the node that the client believes to lead.
+	// Target, if it is Leader, Deposed, Follower or Any, sends all attempts to a node that has that
+	// role when the call begins. If Target is empty or no node has the role, an action that asks a
+	// particular node goes to the field Node, and any other to the node that the client believes to
+	// lead.
 	Target Target `yaml:"target,omitempty"`
 	// Number makes the written value unique. It does not change when other operations are removed.
 	Number int `yaml:"number"`
@@ -72,14 +73,22 @@ type Operation struct {
 	Seed int  `yaml:"seed,omitempty"`
 }
 
+// validateForCalls returns an error unless calls can be sent to the target.
+func (t Target) validateForCalls() error {
+	if !slices.Contains([]Target{"", Leader, Deposed, Follower, Any}, t) {
+		return fmt.Errorf("target %q; %s, %s, %s, %s or none", t, Leader, Deposed, Follower, Any)
+	}
+	return nil
+}
+
 func (p *Plan) validateOperation(o *Operation) error {
 	if o.Client < 1 || o.Client > p.Clients.Count || o.At < 0 || o.Number < 1 {
 		return fmt.Errorf("client %d, at %v, number %d", o.Client, o.At, o.Number)
 	}
-	if o.Target != "" && o.Target != Leader && o.Target != Deposed {
-		return fmt.Errorf("target %q; %s, %s or none", o.Target, Leader, Deposed)
+	if err := o.Target.validateForCalls(); err != nil {
+		return err
 	}
-	if o.Keyed && !o.Do.isWrite() {
+	if o.Keyed && !o.Do.IsWrite() {
 		return fmt.Errorf("%s has no use for keyed; writes have", o.Do)
 	}
 	if o.Do != Command && (o.Form != "" || o.Seed != 0) {

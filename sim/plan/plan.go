@@ -3,7 +3,7 @@
 // faults that are possible for real processes.
 //
 // Start with Draw, which generates a plan from a seed. Encode and Decode convert a plan to and from
-// a YAML file that a person can read and edit.
+// a YAML file that a person can read and edit. DecodeStudy reads a file that describes many runs.
 //
 // A plan holds everything that is decided before the run. The rest (latencies, election jitter,
 // which sectors of a torn write survive) is drawn during the run. Each part of the simulation has
@@ -17,10 +17,8 @@ package plan
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
-	"io"
 
 	"go.yaml.in/yaml/v3"
 )
@@ -33,6 +31,7 @@ const (
 	NodesMax      = 7
 	SparesMax     = 3
 	ClientsMax    = 64
+	PipelineMax   = 4096
 	PaddingMax    = 64 << 10
 	OperationsMax = 100_000
 	FaultsMax     = 10_000
@@ -53,6 +52,10 @@ type Plan struct {
 	// quiescent.
 	Safety   Duration `yaml:"safety"`
 	Liveness Duration `yaml:"liveness"`
+	// Warmup is the start of the phase with faults that a run's figures omit; see MeasuredFrom.
+	Warmup   *Duration `yaml:"warmup,omitempty"`
+	Defaults Defaults  `yaml:"defaults,omitempty"`
+	Checks   Checks    `yaml:"checks,omitempty"`
 
 	Node     Node     `yaml:"node"`
 	Network  Network  `yaml:"network"`
@@ -134,98 +137,13 @@ func useFlowStyle(n *yaml.Node) {
 	}
 }
 
-// Decode parses and validates a plan file. Unknown fields are errors. A file that is no complete
-// plan and has no profile is read as a short one, which needs only faults; see shortPlan.
-func Decode(b []byte) (*Plan, error) {
-	p := &Plan{}
-	if err := decodeInto(p, b); err != nil {
-		return nil, err
+// MeasuredFrom returns the end of the warm-up. By default that is a second plus four election
+// timeouts, in which the nodes elect a leader and the clients open their sessions.
+func (p *Plan) MeasuredFrom() Duration {
+	if p.Warmup != nil {
+		return *p.Warmup
 	}
-	switch err := p.Validate(); {
-	case err == nil:
-		return p, nil
-	case p.Profile != "": // a drawn plan, which may have been cut off
-		return nil, fmt.Errorf("%w; only a plan without a profile may omit parts", err)
-	case len(p.Faults) == 0 && len(p.Operations) == 0:
-		return nil, fmt.Errorf("%w; only a plan with faults or operations may omit parts", err)
-	}
-	p = shortPlan()
-	if err := decodeInto(p, b); err != nil {
-		return nil, err
-	}
-	return p, p.completeShortPlan()
-}
-
-// decodeInto overwrites the fields of p that the file has.
-func decodeInto(p *Plan, b []byte) error {
-	d := yaml.NewDecoder(bytes.NewReader(b))
-	d.KnownFields(true)
-	if err := d.Decode(p); err != nil {
-		if errors.Is(err, io.EOF) {
-			return errors.New("plan: the file is empty")
-		}
-		if yaml.Unmarshal(b, new([]any)) == nil {
-			return errors.New(`plan: the file is a list; put the line "faults:" before it`)
-		}
-		return fmt.Errorf("plan: %w", err)
-	}
-	if err := d.Decode(&yaml.Node{}); !errors.Is(err, io.EOF) {
-		return errors.New("plan: the file continues after the plan; it may have one document")
-	}
-	return nil
-}
-
-// Validate returns an error for the first invalid part of the plan.
-func (p *Plan) Validate() error {
-	switch {
-	case p.Version != Version:
-		return fmt.Errorf("plan: version %d; this program knows version %d", p.Version, Version)
-	case p.Nodes < 1 || p.Nodes > NodesMax:
-		return fmt.Errorf("plan: %d nodes; 1 to %d", p.Nodes, NodesMax)
-	case p.Spares < 0 || p.Spares > SparesMax:
-		return fmt.Errorf("plan: %d spares; 0 to %d", p.Spares, SparesMax)
-	}
-	if err := cmp.Or(p.Clients.validate(), p.Cost.validate(), p.Releases.validate(p), p.Etcd.validate(),
-		p.Peers.validate(p), p.Watches.validate(), p.Bulk.validate(), p.Idle.validate(),
-		p.User.validate(), p.Replacement.validate(), p.Load.validate(p)); err != nil {
-		return fmt.Errorf("plan: %w", err)
-	}
-	switch {
-	case p.InvalidChanges < 0 || p.InvalidChanges > ClientsMax:
-		return fmt.Errorf("plan: %d invalid_changes; up to %d", p.InvalidChanges, ClientsMax)
-	case p.Safety < 0 || p.Safety > DurationMax || p.Liveness <= 0 || p.Liveness > DurationMax:
-		return fmt.Errorf("plan: safety %v and liveness %v; up to %v", p.Safety, p.Liveness, DurationMax)
-	case len(p.Operations) > OperationsMax || len(p.Faults) > FaultsMax:
-		return fmt.Errorf("plan: %d operations and %d faults; up to %d and %d",
-			len(p.Operations), len(p.Faults), OperationsMax, FaultsMax)
-	case p.Network.LatencyMin < 0 || p.Network.LatencyMax < p.Network.LatencyMin || p.Disk.SyncMin < 0 ||
-		p.Disk.SyncMax < p.Disk.SyncMin:
-		return errors.New("plan: latencies need 0 <= least <= most")
-	}
-	for _, share := range []int{p.Network.LossPPM, p.Network.DuplicatePPM, p.Network.ReorderPPM} {
-		if share < 0 || share > 1_000_000 {
-			return fmt.Errorf("plan: network: a share of %d parts of a million; 0 to 1000000", share)
-		}
-	}
-	if err := p.Node.validate(); err != nil {
-		return fmt.Errorf("plan: node: %w", err)
-	}
-	for i := range p.Operations {
-		if err := p.validateOperation(&p.Operations[i]); err != nil {
-			return fmt.Errorf("plan: operation number %d: %w", p.Operations[i].Number, err)
-		}
-	}
-	for i := range p.Faults {
-		if err := errors.Join(p.Faults[i].validate(p), p.Faults[i].validateReferences(p),
-			p.Faults[i].validateUnusedFields()); err != nil {
-			if example := p.Faults[i].Do.example(); example != "" {
-				err = fmt.Errorf("%w; an example is %s", err, example)
-			}
-			return fmt.Errorf("plan: fault %d of %d, %s at %v: %w",
-				i+1, len(p.Faults), p.Faults[i].Do, p.Faults[i].At, err)
-		}
-	}
-	return p.validateNumbers()
+	return second + 4*p.Node.Tick*Duration(p.Node.ElectionTicks)
 }
 
 func (p *Plan) isNode(n int) bool { return n >= 1 && n <= p.Nodes+p.Spares }

@@ -104,10 +104,10 @@ func (d *generator) placeInWindow(o *Operation) {
 	case s.reader != 0 && d.Below(8) > 0:
 		o.Do, o.Node = GetFollower, s.reader
 	case s.writes && d.Below(8) > 0:
-		if o.Node, o.Target = 0, Deposed; o.Do.isRead() {
+		if o.Node, o.Target = 0, Deposed; o.Do.IsRead() {
 			o.Do = Put
 		}
-	case !o.Do.isRead():
+	case !o.Do.IsRead():
 		o.Target = pick(d, "", "", Leader)
 	case d.Below(3) > 0:
 		o.Do, o.Node, o.Target = GetFollower, 0, pick(d, Deposed, Deposed, Leader)

@@ -1,11 +1,29 @@
 package plan
 
-import "cmp"
+import (
+	"cmp"
+	"fmt"
+)
+
+// Defaults selects the values for the parts that a short plan omits. With the empty value, nodes
+// have tiny snapshots and segments and ignore slow nodes, so that a short run finds more bugs.
+type Defaults string
+
+// ProductionDefaults gives the nodes the default settings of `lockstep serve`, and the clients those
+// of the Go client. These clients are close to the nodes, and send their calls to the leader.
+const ProductionDefaults Defaults = "production"
+
+func (d Defaults) validate() error {
+	if d != "" && d != ProductionDefaults {
+		return fmt.Errorf("defaults %q; %s or none", d, ProductionDefaults)
+	}
+	return nil
+}
 
 // shortPlan returns the values for the parts that a short plan omits: three nodes with a node's
 // default timings, a healthy network, and three clients.
-func shortPlan() *Plan {
-	return &Plan{
+func shortPlan(defaults Defaults) Plan {
+	p := Plan{
 		Version: Version, Nodes: 3, Liveness: 30 * second,
 		Node: Node{
 			Tick: 50 * milli, ElectionTicks: 10, HeartbeatTicks: 1,
@@ -15,32 +33,50 @@ func shortPlan() *Plan {
 		Disk:    Disk{SyncMin: 100 * micro, SyncMax: 10 * milli},
 		Clients: Clients{Count: 3, Pipeline: 1, Sessions: true, Attempt: 2 * second, Deadline: 6 * second},
 	}
+	if defaults == ProductionDefaults {
+		n, c := &p.Node, &p.Clients
+		n.SnapshotEntries, n.TailEntries = 0, 0
+		n.SegmentBytes, n.SessionWindow = 64<<20, 1024
+		n.AvoidSlowNodes, n.FoundingVersion = true, FoundingVersionMax
+		p.Network.Connections = true
+		c.Pipeline, c.Deadline = PipelineMax, 10*second
+		c.Forward, c.Doubling = true, true
+		c.LatencyMin, c.LatencyMax = 100*micro, 100*micro
+	}
+	return p
 }
 
-// shortSafetyMax is the longest phase with faults for which OperationsMax allows drawn operations.
-const shortSafetyMax = OperationsMax / (2 * operationsPerSecond) * second
+// productionRequestTime is a real node's own timeout of a request: twice server.request-timeout.
+const productionRequestTime = 20 * second
 
-// completeShortPlan fills in what depends on the parts that the file has: a phase with faults that
-// outlasts the last fault and operation, and operations drawn from the plan's seed.
-func (p *Plan) completeShortPlan() error {
+// completeShortPlan fills in what depends on the parts that the file has, such as a phase with
+// faults that outlasts the last fault and operation.
+func (p *Plan) completeShortPlan() {
 	end := 7 * second
 	for i := range p.Faults {
-		end = max(end, p.Faults[i].At+p.Faults[i].For)
-		p.Clients.Forward = p.Clients.Forward || p.Faults[i].Do == CutForward
+		f := &p.Faults[i]
+		end = max(end, f.At+f.Jitter+f.For)
+		p.Clients.Forward = p.Clients.Forward || f.Do == CutForward
 	}
 	for i := range p.Operations {
 		end = max(end, p.Operations[i].At)
 	}
 	p.Safety = cmp.Or(p.Safety, min(end+3*second, DurationMax))
-	if err := p.Validate(); err != nil || p.Operations != nil {
-		return err
+	if p.Defaults == ProductionDefaults && p.Node.Tick > 0 {
+		p.Node.RequestTicks = cmp.Or(p.Node.RequestTicks, int(productionRequestTime/p.Node.Tick)+1)
 	}
+}
+
+// shortSafetyMax is the longest phase with faults for which OperationsMax allows drawn operations.
+const shortSafetyMax = OperationsMax / (2 * operationsPerSecond) * second
+
+// drawShortOperations draws the operations of a short plan that has neither these nor a workload.
+func (p *Plan) drawShortOperations() []Operation {
 	// The generator works on a copy without faults, because it may add to them. A focused plan gets
 	// no changes of members.
 	quiet := *p
 	quiet.Faults, quiet.Safety = nil, min(p.Safety, shortSafetyMax)
 	d := &generator{Stream: NewStream(p.Seed, "plan", 0), p: &quiet, focused: true}
 	d.drawOperations()
-	p.Operations = quiet.Operations
-	return p.Validate()
+	return quiet.Operations
 }

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -22,6 +23,90 @@ var Messages = []string{
 	"MsgPreVoteResp", "MsgTimeoutNow", "MsgReadIndex", "MsgReadIndexResp", "MsgSnap",
 }
 
+// fieldError is an error in a top-level field of a plan, so that its line can be looked up.
+type fieldError struct {
+	field string
+	item  int // the index in the field's list, if it is one
+	error
+}
+
+func (e *fieldError) Unwrap() error { return e.error }
+
+// inField attributes err, which may be nil, to a top-level field.
+func inField(field string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return &fieldError{field: field, error: fmt.Errorf("plan: %w", err)}
+}
+
+// invalid returns an error in a top-level field.
+func invalid(field, format string, args ...any) error {
+	return inField(field, fmt.Errorf(format, args...))
+}
+
+// Validate returns an error for the first invalid part of the plan.
+func (p *Plan) Validate() error {
+	switch {
+	case p.Version != Version:
+		return invalid("version", "version %d; this program knows version %d", p.Version, Version)
+	case p.Nodes < 1 || p.Nodes > NodesMax:
+		return invalid("nodes", "%d nodes; 1 to %d", p.Nodes, NodesMax)
+	case p.Spares < 0 || p.Spares > SparesMax:
+		return invalid("spares", "%d spares; 0 to %d", p.Spares, SparesMax)
+	}
+	if err := cmp.Or(
+		inField("clients", p.Clients.validate()), inField("cost", p.Cost.validate()),
+		inField("releases", p.Releases.validate(p)), inField("etcd", p.Etcd.validate()),
+		inField("peers", p.Peers.validate(p)), inField("watches", p.Watches.validate()),
+		inField("bulk", p.Bulk.validate()), inField("idle", p.Idle.validate()),
+		inField("user", p.User.validate()), inField("replacement", p.Replacement.validate()),
+		inField("load", p.Load.validate(p)), inField("defaults", p.Defaults.validate()),
+		inField("checks", p.Checks.validate(p)),
+	); err != nil {
+		return err
+	}
+	switch {
+	case p.InvalidChanges < 0 || p.InvalidChanges > ClientsMax:
+		return invalid("invalid_changes", "%d invalid_changes; up to %d", p.InvalidChanges, ClientsMax)
+	case p.Safety < 0 || p.Safety > DurationMax || p.Liveness <= 0 || p.Liveness > DurationMax:
+		return invalid("liveness", "safety %v and liveness %v; up to %v", p.Safety, p.Liveness, DurationMax)
+	case len(p.Operations) > OperationsMax || len(p.Faults) > FaultsMax:
+		return invalid("operations", "%d operations and %d faults; up to %d and %d",
+			len(p.Operations), len(p.Faults), OperationsMax, FaultsMax)
+	case p.Network.LatencyMin < 0 || p.Network.LatencyMax < p.Network.LatencyMin:
+		return invalid("network", "network: latency_min %v and latency_max %v; latencies need 0 <= least <= most",
+			p.Network.LatencyMin, p.Network.LatencyMax)
+	case p.Disk.SyncMin < 0 || p.Disk.SyncMax < p.Disk.SyncMin:
+		return invalid("disk", "disk: sync_min %v and sync_max %v; latencies need 0 <= least <= most",
+			p.Disk.SyncMin, p.Disk.SyncMax)
+	}
+	for _, share := range []int{p.Network.LossPPM, p.Network.DuplicatePPM, p.Network.ReorderPPM} {
+		if share < 0 || share > 1_000_000 {
+			return invalid("network", "network: a share of %d parts of a million; 0 to 1000000", share)
+		}
+	}
+	if err := p.Node.validate(p.Defaults); err != nil {
+		return invalid("node", "node: %w", err)
+	}
+	for i := range p.Operations {
+		if err := p.validateOperation(&p.Operations[i]); err != nil {
+			return &fieldError{"operations", i, fmt.Errorf("plan: operation number %d: %w", p.Operations[i].Number, err)}
+		}
+	}
+	for i := range p.Faults {
+		if err := errors.Join(p.Faults[i].validate(p), p.Faults[i].validateReferences(p),
+			p.Faults[i].validateUnusedFields()); err != nil {
+			if example := p.Faults[i].Do.example(); example != "" {
+				err = fmt.Errorf("%w; an example is %s", err, example)
+			}
+			return &fieldError{"faults", i, fmt.Errorf("plan: fault %d of %d, %s at %v: %w",
+				i+1, len(p.Faults), p.Faults[i].Do, p.Faults[i].At, err)}
+		}
+	}
+	return p.validateNumbers()
+}
+
 // validateNumbers checks that operation numbers are unique, because they make the written values
 // unique.
 func (p *Plan) validateNumbers() error {
@@ -29,8 +114,8 @@ func (p *Plan) validateNumbers() error {
 	for i := range p.Operations {
 		n := p.Operations[i].Number
 		if seen[n] {
-			return fmt.Errorf("plan: two operations have the number %d; give each its own, "+
-				"since it distinguishes the values that they write", n)
+			return &fieldError{"operations", i, fmt.Errorf("plan: two operations have the number %d; "+
+				"give each its own, since it distinguishes the values that they write", n)}
 		}
 		seen[n] = true
 	}
@@ -69,7 +154,7 @@ var kindFields = map[Kind]string{
 	Suspend: "node", Freeze: "node", CrashAt: "node op nth", ClientDies: "client", DiskSlow: "node latency rate",
 	DiskHang: "node", DiskError: "node op nth", ShortWrite: "node nth", DiskFull: "node nth", DiskLow: "node",
 	DiskFluctuates: "node period", NoDescriptors: "node", SnapshotRots: "node", Rolling: "", Wipe: "node beyond",
-	Rot: "node part beyond", SwapDisks: "node peer part", Drift: "node ppm", ClockJump: "node latency",
+	Rot: "node part beyond", SwapDisks: "node peer part", Drift: "node ppm beyond", ClockJump: "node latency",
 	Cancel: "ppm", BreakForward: "ppm", Upgrade: "node", Narrow: "node rate", Starve: "node ppm period",
 	Late: "ppm latency", Downgrade: "node", UserPause: "client nth", UserCrash: "client nth", UserCut: "client nth",
 	OldDirectory: "node part", Rewind: "node", SameID: "node", Twin: "node peer period", DamageFile: "node part",

@@ -47,6 +47,7 @@ type view struct {
 	Facts                    []fact
 	Replay, Report           string
 	Missing                  string
+	Caveats                  []string
 
 	Data template.JS
 }
@@ -91,6 +92,11 @@ func viewOf(in *Input, r *record) view {
 			"No order of the calls explains what the clients saw."
 	}
 	switch {
+	case v.Standing == page.Good && in.Undecided != "":
+		v.Standing, v.Headline = page.Open, "Undecided"
+		v.Message = "No client was harmed, but " + clean(in.Undecided) + "."
+	case v.Standing == page.Good && len(in.Plan.Relaxations()) > 0:
+		v.Headline = "Passed with caveats"
 	case v.Standing == page.Good:
 		v.Headline = v.Word
 	case r.Failure != nil && r.Failure.Kind == userCheck:
@@ -100,6 +106,7 @@ func viewOf(in *Input, r *record) view {
 	default:
 		v.Headline = "The check “" + v.Word + "” failed"
 	}
+	v.Caveats = in.Caveats
 	for _, s := range r.Story {
 		v.Story = append(v.Story, storyLine{seconds(s.At), s.Text})
 	}

@@ -30,6 +30,9 @@ type Input struct {
 	Verdict *verdict.Result
 	// Failure is the run's failure, or nil if it passed.
 	Failure *Failure
+	// Undecided and Caveats are those of sim.Result.
+	Undecided string
+	Caveats   []string
 	// Replay is the command that repeats the run, Version the program's version, and TraceHash the
 	// run's hash. Each may be empty.
 	Replay, Version, TraceHash string

@@ -38,9 +38,9 @@ var (
 	// onlyLinearizability turns off the simulator's other checks. They see inside the nodes, and
 	// would end each run before a client gets the outdated value.
 	onlyLinearizability = bugs.Edit{
-		File: "sim/world.go",
-		Old:  "func (w *World) fail(kind, format string, args ...any) {",
-		New:  `func (w *World) fail(kind, format string, args ...any) { if kind != "linearizability" { return }`,
+		File: "sim/world_verdict.go",
+		Old:  "func (w *World) recordFailure(kind, format string, args ...any) {",
+		New:  `func (w *World) recordFailure(kind, format string, args ...any) { if kind != "linearizability" { return }`,
 	}
 )
 

@@ -44,6 +44,13 @@ func Configure(on bool) {
 	configured.Do(func() { enabled.Store(on) })
 }
 
+// Suspend turns the process's assertions off until resume is called. It is for a simulated run,
+// during which no other node runs in the process.
+func Suspend() (resume func()) {
+	before := enabled.Swap(false)
+	return func() { enabled.Store(before) }
+}
+
 // Enabled reports whether assertions are on.
 func Enabled() bool { return enabled.Load() }
 

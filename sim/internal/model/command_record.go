@@ -64,6 +64,9 @@ func (f *CommandRecord) CheckRefusal() (wrong string) {
 	return ""
 }
 
+// IsInLog reports whether the command has been committed.
+func (f *CommandRecord) IsInLog() bool { return len(f.results) > 0 }
+
 // MayCommit reports whether one more copy of the command may be committed without contradicting a
 // refusal.
 func (f *CommandRecord) MayCommit() bool {

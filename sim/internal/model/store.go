@@ -24,6 +24,8 @@ type Store struct {
 	opened   uint64 // the number of sessions opened so far
 	// Evicted is the number of sessions evicted so far.
 	Evicted int
+	// AppliedTwice is set once a write has taken effect a second time.
+	AppliedTwice bool
 	// WrittenAt holds the log index at which each value was written. Clients write each value once,
 	// so a second write means that a command was applied twice.
 	WrittenAt map[string]uint64
@@ -107,7 +109,7 @@ func (st *Store) Apply(b *kv.Batch) (wrong string) {
 		f.results = append(f.results, application{result, st.response, st.Settings.Floor})
 		switch {
 		case broken != "":
-			wrong = broken
+			wrong, st.AppliedTwice = broken, true
 		case f.isInLogTooOften() && b.ID.Node != 0:
 			wrong = fmt.Sprintf("n%d was given %s %d times, refused it %d times, and it is in the log %d times",
 				f.id.node, Text(c), f.Proposed, f.refused, len(f.results))

@@ -30,6 +30,18 @@ type analysis struct {
 // and operations) of the failing run, verifies that the results can be written, and creates the
 // pool of worker processes. The caller must close the result.
 func (s *settings) startAnalysis() (*analysis, error) {
+	if s.File != "" {
+		var err error
+		if s.source, err = s.readPlanFile(); err != nil {
+			return nil, err
+		}
+		if s.source.isStudy() {
+			return nil, exit.New(exit.BadData,
+				"replay one of its runs with the command on the study's page, and then use "+s.savedPlan(),
+				"%s is a study of many runs", s.runLabel())
+		}
+		s.Seed = s.source.Seed
+	}
 	r, err := s.newRecording()
 	if err != nil {
 		return nil, err
@@ -73,6 +85,8 @@ func (s *analysis) saveRun(ctx context.Context, p *plan.Plan, before *fleet.Repo
 
 // printOriginalFailure prints the failure that is being analyzed.
 func (s *analysis) printOriginalFailure(r *fleet.Report) {
-	fmt.Fprintf(terminal.NewWriter(s.Out), "%s fails: %s\n  %s%s\n\n",
+	fmt.Fprintf(terminal.NewWriter(s.Out), "%s fails: %s\n  %s%s\n",
 		s.runLabel(), r.Failure.Kind, r.Failure.Message, formatFailureTime(r.Failure))
+	printCaveats(s.Out, s.plan.Relaxations())
+	fmt.Fprintln(s.Out)
 }

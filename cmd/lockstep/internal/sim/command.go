@@ -52,12 +52,18 @@ Next to a failed seed's trace.txt, related.txt has only the events that concern 
 --seed runs one seed in this process. --plan runs a plan from a file, and saves the run in DIR/plan. ` + "`lockstep sim plan`" + ` prints a seed's
 plan, which you can edit.
 
-Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --json can't be written; 65 a plan can't be read.`,
+--plan with --seeds, or with a file that has variants or seeds, runs a study: each variant with the same seeds, by default 20 from seed 1
+on. It prints latency and failover in simulated time, and saves a page, results.csv and results.json in DIR/study. --variant with --seed
+replays one of its runs.
+
+Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted, or a run with only the clients' checks is undecided; 64 --out or --json
+can't be written; 65 a plan or a baseline can't be read.`,
 		Example: `  lockstep sim
   lockstep sim --seeds 100 --from 4000 --json out.json
   lockstep sim --for 10m --fail-fast
   lockstep sim --seed 17 --trace --until 12.5s
-  lockstep sim plan 17 > plan.yaml; lockstep sim --plan plan.yaml`,
+  lockstep sim plan 17 > plan.yaml; lockstep sim --plan plan.yaml
+  lockstep sim --plan plan.yaml --seeds 100`,
 		PreRunE: checkEngine,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if os.Getenv(fleet.WorkerVariable) != "" {
@@ -80,7 +86,9 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], profileUsage)
 	input.PathVar(f, &s.Dir, "out", defaultDir, "directory for the results")
 	f.Uint64Var(&s.Seed, "seed", 0, "run this seed, in this process")
-	input.PathVar(f, &s.File, "plan", "", "run the plan in this file (-: from stdin), in this process")
+	input.PathVar(f, &s.File, "plan", "", "run the plan or the study in this file (-: from stdin)")
+	f.StringVar(&s.Variant, "variant", "", "run only the study's variant with this `name`")
+	input.PathVar(f, &s.Baseline, "baseline", "", "compare a study with an earlier one: its --out, or its results.json")
 	f.BoolVar(&s.Trace, "trace", false, "print one line for each event (with --seed or --plan)")
 	f.Var(&s.Until, "until", "stop at this simulated time and save no files (with --seed or --plan)")
 	f.BoolVar(&s.RequireProbes, "require-probes", false,
@@ -111,32 +119,78 @@ func checkEngine(*cobra.Command, []string) error {
 // completeSettings fills in the settings that no flag sets directly, and validates all of them.
 func completeSettings(c *cobra.Command, s *settings) error {
 	changed := c.Flags().Changed
-	s.Single = changed("seed") || changed("plan")
 	s.Out, s.Errs, s.Command = c.OutOrStdout(), c.ErrOrStderr(), cli.ProgramName()+" sim"
-	if changed("seed") && changed("plan") {
-		return cli.Usagef(c, "--seed and --plan exclude each other")
-	}
-	for _, name := range []string{"for", "seeds", "from", "workers", "fail-fast", "require-probes", "verbose"} {
-		if s.Single && changed(name) {
+	for _, name := range []string{"for", "fail-fast", "require-probes", "verbose"} {
+		if changed(name) && (changed("seed") || changed("plan")) {
 			return cli.Usagef(c, "--%s is for many seeds: it can't be combined with --seed or --plan", name)
-		}
-	}
-	for _, name := range []string{"trace", "until"} {
-		if !s.Single && changed(name) {
-			return cli.Usagef(c, "--%s is for one run: choose it with --seed or --plan", name)
 		}
 	}
 	switch {
 	case changed("plan") && changed("profile"):
 		return cli.Usagef(c, "a plan has its own profile: omit --profile")
+	case !changed("plan") && (changed("variant") || changed("baseline")):
+		return cli.Usagef(c, "--variant and --baseline are for a study: name its file with --plan")
+	case changed("variant") && s.Variant == "":
+		return cli.Usagef(c, "--variant is empty")
 	case s.Trace && s.JSON == stdio:
 		return cli.Usagef(c, "--trace and --json - both write to standard output")
 	}
 	assignStdio(c, s)
-	if err := validateProfile(c, s.Profile); err != nil || s.Single {
+	if err := validateProfile(c, s.Profile); err != nil {
 		return err
 	}
-	return completeSeedRange(c, s)
+	s.Single = changed("seed")
+	if changed("plan") {
+		var err error
+		if s.source, err = s.readPlanFile(); err != nil {
+			return err
+		}
+		s.Single = s.Single || !(changed("seeds") || s.source.isStudy())
+	}
+	if s.Single {
+		return completeSingleRun(c, s)
+	}
+	for _, name := range []string{"trace", "until"} {
+		if changed(name) && s.source != nil {
+			return cli.Usagef(c, "--%s is for one run of a study: choose it with --seed instead of --seeds", name)
+		} else if changed(name) {
+			return cli.Usagef(c, "--%s is for one run: choose it with --seed or --plan", name)
+		}
+	}
+	if err := completeSeedRange(c, s); err != nil || s.source == nil {
+		return err
+	}
+	return completeStudy(c, s)
+}
+
+// completeSingleRun validates the flags of one run, and fills in a plan's own seed.
+func completeSingleRun(c *cobra.Command, s *settings) error {
+	changed := c.Flags().Changed
+	for _, name := range []string{"seeds", "from", "workers", "baseline"} {
+		if changed(name) && changed("seed") {
+			return cli.Usagef(c, "--%s is for many seeds: it can't be combined with --seed", name)
+		} else if changed(name) {
+			return cli.Usagef(c, "--%s is for many seeds: add --seeds, or omit it", name)
+		}
+	}
+	if s.source != nil && len(s.source.variants) > 1 {
+		return cli.Usagef(c, "--seed runs one variant: add --variant with one of %s", s.source.names())
+	}
+	if !changed("seed") {
+		s.Seed = s.source.Seed
+	}
+	return nil
+}
+
+// completeStudy fills in a study's first seed, which is not random, so that its results repeat.
+func completeStudy(c *cobra.Command, s *settings) error {
+	if !c.Flags().Changed("from") {
+		s.From = max(1, s.source.Seed)
+	}
+	if _, err := s.countRuns(); err != nil {
+		return cli.Usage(c, err)
+	}
+	return nil
 }
 
 // assignStdio connects the settings to stdin and stdout. If the JSON output goes to stdout, the

@@ -5,8 +5,10 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/engine"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
+	"github.com/lockstepdb/lockstep/internal/study"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/fleet"
+	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // summaryJSON is the output of `sim --json`.
@@ -38,6 +40,15 @@ type summaryJSON struct {
 	TraceHash string `json:"trace_hash,omitempty"` // only for a single run
 }
 
+// runJSON is the output of `sim --json` for a single run.
+type runJSON struct {
+	summaryJSON
+	Verdict   string         `json:"verdict"`
+	Undecided string         `json:"undecided,omitempty"` // why
+	Caveats   []string       `json:"caveats"`
+	Figures   map[string]any `json:"figures"`
+}
+
 // failureJSON describes a failed seed in summaryJSON.
 type failureJSON struct {
 	Seed    uint64  `json:"seed"`
@@ -59,6 +70,26 @@ func (s *settings) writeSummaryJSON(sum *fleet.Summary) error {
 	if s.JSON == "" {
 		return nil
 	}
+	return s.writeJSONValue(summaryJSONOf(sum))
+}
+
+// writeRunJSON writes the result r of a single run of p, if --json is set.
+func (s *settings) writeRunJSON(sum *fleet.Summary, r *fleet.Report, p *plan.Plan) error {
+	if s.JSON == "" {
+		return nil
+	}
+	j := runJSON{
+		summaryJSON: summaryJSONOf(sum), Verdict: study.VerdictOf(r, len(p.Relaxations()) > 0), Undecided: r.Undecided,
+		Caveats: append([]string{}, r.Caveats...), Figures: study.FiguresOf(&r.Figures),
+	}
+	if r.Failure == nil && (r.Stopped || s.Until > 0) {
+		j.Verdict = study.Undecided
+	}
+	j.TraceHash = fleet.Hash(sum.TraceHash())
+	return s.writeJSONValue(j)
+}
+
+func summaryJSONOf(sum *fleet.Summary) summaryJSON {
 	j := summaryJSON{
 		Version: buildVersion(), Profile: sum.Profile, From: sum.From, Seeds: sum.Seeds, Workers: sum.Workers,
 		Interrupted: sum.Interrupted, Failures: []failureJSON{}, Unreached: []string{}, Wall: sum.Wall.Seconds(),
@@ -73,10 +104,7 @@ func (s *settings) writeSummaryJSON(sum *fleet.Summary) error {
 	for _, f := range sum.Failures {
 		j.Failures = append(j.Failures, failureJSON{f.Seed, f.Kind, f.Message, float64(f.At) / 1e9, f.Replay, f.Dir})
 	}
-	if s.Single {
-		j.TraceHash = fleet.Hash(sum.TraceHash())
-	}
-	return s.writeJSONValue(j)
+	return j
 }
 
 // writeJSONValue writes v as indented JSON to the file that --json names, or to stdout for "-".

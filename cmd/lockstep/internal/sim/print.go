@@ -17,6 +17,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 	"github.com/lockstepdb/lockstep/internal/lib/terminal"
+	"github.com/lockstepdb/lockstep/internal/study"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -177,17 +178,18 @@ func formatUndecided(sum *fleet.Summary) string {
 const addedOperations = "a run adds its own, such as the final reads and writes"
 
 // printSingleRun prints the result of one run.
-func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
+func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording, report *fleet.Report) {
 	out := s.resultOutput()
 	what := s.runLabel()
 	for _, f := range sum.Failures {
 		printFailure(out, what, f, s.shrinkCommand(s.Seed))
+		printCaveats(out, report.Caveats)
 		printRelated(out, f.Dir)
 		printStory(out, readStory(f.Dir))
 		return
 	}
 	out = terminal.NewWriter(out)
-	verdict := "passed"
+	verdict := study.VerdictOf(report, len(r.Plan.Relaxations()) > 0)
 	switch {
 	case sum.Interrupted:
 		verdict = fmt.Sprintf("interrupted, nothing failed until %v", sum.Simulated.Round(time.Millisecond))
@@ -195,6 +197,9 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 		verdict = fmt.Sprintf("nothing failed until %v", r.Until)
 	}
 	fmt.Fprintf(out, "%s: %s, trace hash %s\n", what, verdict, fleet.Hash(sum.TraceHash()))
+	if report.Undecided != "" {
+		fmt.Fprintf(out, "  no client was harmed, but %s\n", report.Undecided)
+	}
 	fmt.Fprintf(out, "  %v simulated, %s, %s: %s\n", sum.Simulated.Round(time.Millisecond),
 		human.Count(int(sum.Events), "event"), human.Count(sum.Operations, "operation"), formatCounts(sum.Outcomes))
 	if planned := len(r.Plan.Operations); sum.Operations > planned {
@@ -207,8 +212,26 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	} else if sum.Undecided() > 0 {
 		fmt.Fprintln(out, "  the history is undecided; each response was still compared with the committed log")
 	}
+	if figures := study.Describe(&report.Figures); s.File != "" && len(figures) > 0 {
+		fmt.Fprintf(out, "  %s\n", strings.Join(figures, ", "))
+	}
+	printCaveats(s.resultOutput(), report.Caveats)
 	if r.Dir != "" {
 		fmt.Fprintf(s.resultOutput(), "  see %s\n", r.Dir)
+	}
+}
+
+// caveatsShownMax limits the lines of printCaveats. A drawn plan may have dozens of skipped faults.
+const caveatsShownMax = 4
+
+// printCaveats prints which checks were off in a run, and which faults were weakened or skipped.
+func printCaveats(out io.Writer, caveats []string) {
+	out = terminal.NewWriter(out)
+	for _, text := range caveats[:min(len(caveats), caveatsShownMax)] {
+		fmt.Fprintf(out, "  note: %s\n", text)
+	}
+	if more := len(caveats) - caveatsShownMax; more > 0 {
+		fmt.Fprintf(out, "  note: --json and the timeline list %d more\n", more)
 	}
 }
 

@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,7 +15,6 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
-	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/lockstepdb/lockstep/sim"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -25,8 +22,11 @@ import (
 
 // runSim runs one simulation or many, as the flags specify. Its error carries the exit code.
 func runSim(ctx context.Context, s settings) error {
-	if s.Single {
+	switch {
+	case s.Single:
 		return s.runSingle(ctx)
+	case s.source != nil:
+		return s.runStudy(ctx)
 	}
 	return s.runSeeds(ctx)
 }
@@ -99,9 +99,12 @@ func (s *settings) replayCommand(seed uint64) string {
 	return s.commandLine("--seed " + strconv.FormatUint(seed, 10))
 }
 
-// shrinkCommand returns the command line that shrinks a failed seed, or "" if a plan was run: that
-// is usually a shrunk one.
+// shrinkCommand returns the command line that shrinks a failed seed or a run of a study. It returns
+// "" for any other plan, which is usually a shrunk one.
 func (s *settings) shrinkCommand(seed uint64) string {
+	if s.source != nil && s.Until == 0 && (s.source.isStudy() || s.Seed != s.source.Seed) {
+		return s.commandLine("shrink --plan " + quote.Word(s.savedPlan()))
+	}
 	if s.File != "" {
 		return ""
 	}
@@ -180,8 +183,8 @@ func (s *settings) runSingle(ctx context.Context) (err error) {
 		return err
 	}
 	sum := fleet.Single(report, r.Plan.Profile, r.Replay, r.Dir)
-	written := s.writeSummaryJSON(sum)
-	s.printSingleRun(sum, r)
+	written := s.writeRunJSON(sum, &report, r.Plan)
+	s.printSingleRun(sum, r, &report)
 	switch {
 	case another:
 		s.printPreservedPlan()
@@ -198,6 +201,8 @@ func (s *settings) runSingle(ctx context.Context) (err error) {
 		return exit.New(exit.Failure, "", "the run failed")
 	case report.Stopped:
 		return exit.New(exit.Undecided, "", "interrupted; nothing failed until then")
+	case report.Undecided != "":
+		return exit.New(exit.Undecided, "", "the run is undecided")
 	}
 	return nil
 }
@@ -232,28 +237,26 @@ func (s *settings) loadSavedRun(r *fleet.Recording) (k *fleet.Kept, another bool
 func (s *settings) newRecording() (*fleet.Recording, error) {
 	r := &fleet.Recording{Replay: s.replayCommand(s.Seed), Version: buildVersion(), Until: plan.Duration(s.Until)}
 	var err error
-	switch s.File {
-	case "":
-		if r.Plan, err = plan.Draw(s.Seed, s.Profile); err == nil {
-			r.File, err = plan.Encode(r.Plan)
+	if s.File != "" {
+		r.Replay = s.planCommand(s.File) + variantFlag(s.Variant)
+		if s.Seed != s.source.Seed || s.source.isStudy() {
+			r.Replay += " --seed " + strconv.FormatUint(s.Seed, 10)
 		}
-	case stdio:
-		// Stdin cannot be read again, so the replay command names the saved copy of the plan.
-		r.Replay = s.planCommand(filepath.Join(s.Dir, s.runDirName(), fleet.PlanName))
-		var file []byte
-		if file, err = io.ReadAll(textfile.NewReader(s.In)); err != nil {
-			return nil, exit.Wrap(exit.BadData, "", err)
-		}
-		r.Plan, r.File, err = decodePlan(s.runLabel(), file)
-	default:
-		r.Replay = s.planCommand(s.File)
-		r.Plan, r.File, err = readPlan(s.File)
+		r.Plan, r.File, err = s.source.onePlan(s.Seed)
+	} else if r.Plan, err = plan.Draw(s.Seed, s.Profile); err == nil {
+		r.File, err = plan.Encode(r.Plan)
+	}
+	if s.File == stdio { // it cannot be read again
+		r.Replay = s.planCommand(s.savedPlan())
 	}
 	if s.Until == 0 { // a run that --until cuts short is not saved
 		r.Dir = filepath.Join(s.Dir, s.runDirName())
 	}
 	return r, err
 }
+
+// savedPlan returns the file in which a single run's plan is saved.
+func (s *settings) savedPlan() string { return filepath.Join(s.Dir, s.runDirName(), fleet.PlanName) }
 
 // stdinLabel names a plan from stdin in messages.
 const stdinLabel = "standard input"
@@ -277,37 +280,6 @@ func (s *settings) runDirName() string {
 		return "plan"
 	}
 	return strconv.FormatUint(s.Seed, 10)
-}
-
-func readPlan(name string) (*plan.Plan, []byte, error) {
-	file, err := textfile.ReadFile(name)
-	if err != nil {
-		return nil, nil, exit.Wrap(exit.BadData, "", err)
-	}
-	return decodePlan(name, file)
-}
-
-func decodePlan(name string, file []byte) (*plan.Plan, []byte, error) {
-	p, err := plan.Decode(file)
-	if err != nil {
-		return nil, nil, exit.Wrap(exit.BadData, "", fmt.Errorf("%s: %w", name, textfile.ExplainYAML(file, err)))
-	}
-	if len(p.User.Clients) > 0 {
-		if name == stdinLabel {
-			name = "FILE"
-		} else if abs, err := filepath.Abs(name); err == nil { // go test changes the directory
-			name = abs
-		}
-		pattern := regexp.QuoteMeta(p.User.Test)
-		return nil, nil, exit.New(exit.BadData,
-			fmt.Sprintf("run `SIMTEST_PLAN=%s go test -run %s`", quote.Word(name), quote.Word(pattern)),
-			"the plan needs the clients of the Go test %s", human.Clean(p.User.Test))
-	}
-	if p.Profile == "" {
-		// A plan that was not drawn may be short. The run saves it complete.
-		file, err = plan.Encode(p)
-	}
-	return p, file, err
 }
 
 // lastRunDir returns the directory that receives the files of the last seed's run if all seeds

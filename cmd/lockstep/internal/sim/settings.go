@@ -2,9 +2,9 @@
 // many seeds in worker processes (package sim/fleet) or one seed in this process, shows progress,
 // and prints and writes the results.
 //
-// Start at NewCommand and runSim. shrink.go and likelihood.go implement the subcommands that
-// analyze a failure, with the shared code in analysis.go. The files gotest_*.go implement
-// `sim test`.
+// Start at NewCommand and runSim. study.go runs one plan with many seeds. shrink.go and
+// likelihood.go implement the subcommands that analyze a failure, with the shared code in
+// analysis.go. The files gotest_*.go implement `sim test`.
 package sim
 
 import (
@@ -23,6 +23,11 @@ type settings struct {
 	File   string
 	Trace  bool
 	Until  untilFlag
+
+	// source is the content of File, or nil. Unless Single is set, it runs as a study. Variant
+	// selects one of its variants, and Baseline names the results to compare with.
+	source            *planFile
+	Variant, Baseline string
 
 	// Seeds, From, For and Workers configure a run of many seeds.
 	Seeds, From uint64

@@ -1,0 +1,190 @@
+package study
+
+import (
+	"encoding/json"
+	"math"
+	"strconv"
+
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/sim"
+)
+
+// Value is a measured number. It is NaN if there was nothing to measure, and +Inf for the time of
+// something that never finished. In JSON these are null and "inf", and in CSV "" and inf.
+type Value float64
+
+var none, never = Value(math.NaN()), Value(math.Inf(1))
+
+func (v Value) isNone() bool   { return math.IsNaN(float64(v)) }
+func (v Value) isFinite() bool { return !v.isNone() && v != never }
+
+// exact formats v for programs, with a microsecond's precision for milliseconds.
+func (v Value) exact() string {
+	switch {
+	case v.isNone():
+		return ""
+	case v == never:
+		return "inf"
+	}
+	return strconv.FormatFloat(math.Round(float64(v)*1000)/1000, 'f', -1, 64)
+}
+
+// String formats v for people, with about three digits.
+func (v Value) String() string {
+	switch {
+	case v.isNone():
+		return "-"
+	case v == never:
+		return "never"
+	case v >= 99.95 || v == Value(math.Trunc(float64(v))):
+		return human.Thousands(int64(math.Round(float64(v))))
+	case v >= 9.995:
+		return strconv.FormatFloat(float64(v), 'f', 1, 64)
+	}
+	return strconv.FormatFloat(float64(v), 'f', 2, 64)
+}
+
+// MarshalJSON implements json.Marshaler.
+func (v Value) MarshalJSON() ([]byte, error) {
+	switch {
+	case v.isNone():
+		return []byte("null"), nil
+	case v == never:
+		return []byte(`"inf"`), nil
+	}
+	return []byte(v.exact()), nil
+}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (v *Value) UnmarshalJSON(text []byte) error {
+	switch string(text) {
+	case "null":
+		*v = none
+	case `"inf"`:
+		*v = never
+	default:
+		return json.Unmarshal(text, (*float64)(v))
+	}
+	return nil
+}
+
+// figure is one of the numbers that each run yields.
+type figure struct {
+	column string // its name in CSV and JSON
+	title  string
+	of     func(*sim.Figures) Value
+	// main figures are in the terminal's table, and have a chart.
+	main bool
+	// higherIsBetter makes the lowest value the worst.
+	higherIsBetter bool
+}
+
+// The columns of the figures that have a use of their own.
+const (
+	Failover = "failover_ms"
+	WriteGap = "write_gap_ms"
+	ReadP50  = "read_p50_ms"
+	WriteP50 = "write_p50_ms"
+	Messages = "messages_per_op"
+)
+
+// figures is in the order of the columns. Add new ones at the end, for the readers of the CSV.
+var figures = []figure{
+	{column: Failover, title: "failover", main: true, of: failover},
+	{column: WriteGap, title: "write gap", main: true, of: writeGap},
+	{column: ReadP50, title: "read p50", main: true, of: func(f *sim.Figures) Value { return latency(f.Reads, 50) }},
+	{column: "read_p99_ms", title: "read p99", main: true,
+		of: func(f *sim.Figures) Value { return latency(f.Reads, 99) }},
+	{column: "read_max_ms", title: "slowest read", of: func(f *sim.Figures) Value { return latency(f.Reads, 100) }},
+	{column: WriteP50, title: "write p50", main: true, of: func(f *sim.Figures) Value { return latency(f.Writes, 50) }},
+	{column: "write_p99_ms", title: "write p99", main: true,
+		of: func(f *sim.Figures) Value { return latency(f.Writes, 99) }},
+	{column: "write_max_ms", title: "slowest write", of: func(f *sim.Figures) Value { return latency(f.Writes, 100) }},
+	{column: "operations_done", title: "operations done", higherIsBetter: true,
+		of: func(f *sim.Figures) Value { return Value(done(f)) }},
+	{column: "operations_failed", title: "operations failed",
+		of: func(f *sim.Figures) Value { return Value(len(f.Reads) + len(f.Writes) - done(f)) }},
+	{column: "elections", title: "elections", of: func(f *sim.Figures) Value { return Value(f.Elections) }},
+	{column: Messages, title: "messages per operation",
+		of: func(f *sim.Figures) Value { return perOperation(f, int64(f.Messages)) }},
+	{column: "bytes_per_op", title: "bytes per operation",
+		of: func(f *sim.Figures) Value { return perOperation(f, f.Bytes) }},
+	{column: "syncs_per_op", title: "syncs per operation",
+		of: func(f *sim.Figures) Value { return perOperation(f, int64(f.Syncs)) }},
+}
+
+// FiguresOf returns the figures of one run, by their names in CSV and JSON.
+func FiguresOf(f *sim.Figures) map[string]any {
+	all := map[string]any{"failover_outcome": f.Failover.Outcome, "partial": f.Partial}
+	for _, g := range figures {
+		all[g.column] = g.of(f)
+	}
+	return all
+}
+
+// Describe returns the main figures of one run, such as "read p50 2.10 ms".
+func Describe(f *sim.Figures) (all []string) {
+	for _, g := range figures {
+		if v := g.of(f); g.main && !v.isNone() {
+			all = append(all, g.title+" "+v.withUnit("ms"))
+		}
+	}
+	if f.Failover.Outcome == sim.NoLeaderAtFault {
+		all = append(all, string(sim.NoLeaderAtFault))
+	}
+	return all
+}
+
+func (v Value) withUnit(unit string) string {
+	if !v.isFinite() {
+		return v.String()
+	}
+	return v.String() + " " + unit
+}
+
+func millis(nanos int64) Value {
+	if nanos == sim.Never {
+		return never
+	}
+	return Value(nanos) / 1e6
+}
+
+func failover(f *sim.Figures) Value {
+	if o := f.Failover.Outcome; o != sim.NewLeader && o != sim.NoNewLeader {
+		return none
+	}
+	return millis(f.Failover.Nanoseconds)
+}
+
+func writeGap(f *sim.Figures) Value {
+	if f.WriteGap == 0 {
+		return none
+	}
+	return millis(f.WriteGap)
+}
+
+// latency returns a percentile of sorted latencies.
+func latency(sorted []int64, percent int) Value {
+	if len(sorted) == 0 {
+		return none
+	}
+	return millis(sorted[rank(len(sorted), percent)])
+}
+
+func done(f *sim.Figures) int { return answered(f.Reads) + answered(f.Writes) }
+
+// answered returns how many of the sorted latencies belong to calls that succeeded.
+func answered(sorted []int64) int {
+	n := len(sorted)
+	for n > 0 && sorted[n-1] == sim.Never {
+		n--
+	}
+	return n
+}
+
+func perOperation(f *sim.Figures, total int64) Value {
+	if done(f) == 0 {
+		return none
+	}
+	return Value(total) / Value(done(f))
+}

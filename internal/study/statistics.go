@@ -1,0 +1,124 @@
+package study
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/lockstepdb/lockstep/bench/load"
+)
+
+// rank returns the index of a percentile among n sorted values. It never interpolates, so that each
+// percentile is a real run or call, and may be infinite.
+func rank(n, percent int) int { return max(1, (n*percent+99)/100) - 1 }
+
+// Summary describes one figure across the runs of a variant that have it.
+type Summary struct {
+	Runs   int   `json:"runs"`
+	Median Value `json:"median"`
+	// Low and High are the 95% confidence interval of the median. It needs six runs.
+	Low   Value `json:"low"`
+	High  Value `json:"high"`
+	Mean  Value `json:"mean"`
+	Worst Value `json:"worst"`
+	// MedianReplay and WorstReplay are the commands that repeat the runs with those values.
+	MedianReplay string `json:"median_replay"`
+	WorstReplay  string `json:"worst_replay"`
+}
+
+// sample is a figure's value in the run with that seed.
+type sample struct {
+	value Value
+	seed  uint64
+}
+
+// summarize sorts the samples, of which there is at least one, and describes them.
+func summarize(samples []sample, higherIsBetter bool, replay func(seed uint64) string) Summary {
+	slices.SortStableFunc(samples, func(a, b sample) int { return cmp.Compare(a.value, b.value) })
+	n := len(samples)
+	median, worst := samples[rank(n, 50)], samples[n-1]
+	if higherIsBetter {
+		worst = samples[0]
+	}
+	s := Summary{
+		Runs: n, Median: median.value, Low: none, High: none, Worst: worst.value,
+		MedianReplay: replay(median.seed), WorstReplay: replay(worst.seed),
+	}
+	for _, x := range samples {
+		s.Mean += x.value
+	}
+	s.Mean /= Value(n)
+	if k := medianIntervalRank(n); k > 0 {
+		s.Low, s.High = samples[k-1].value, samples[n-k].value
+	}
+	return s
+}
+
+// medianIntervalRank returns the largest k for which the kth lowest and the kth highest of n values
+// enclose the true median with a probability of 95%, or 0. How many values lie below that median is
+// binomial, whatever their distribution.
+func medianIntervalRank(n int) (k int) {
+	logProbability, tail := -float64(n)*math.Ln2, 0.0
+	for ; ; k++ {
+		tail += math.Exp(logProbability)
+		if tail > 0.025 {
+			return k
+		}
+		logProbability += math.Log(float64(n-k) / float64(k+1))
+	}
+}
+
+// Share is how many of a variant's runs have some result.
+type Share struct {
+	Runs int `json:"runs"`
+	// Low and High are the 95% confidence interval of Percent.
+	Percent Value `json:"percent"`
+	Low     Value `json:"low"`
+	High    Value `json:"high"`
+}
+
+// ShareOf returns the share of count in total, with its interval by Wilson's score method.
+func ShareOf(count, total int) Share {
+	const z = 1.96
+	k, n := float64(count), float64(total)
+	center := (k + z*z/2) / (n + z*z)
+	radius := z * math.Sqrt(k*(n-k)/n+z*z/4) / (n + z*z)
+	return Share{count, Value(100 * k / n), Value(100 * max(0, center-radius)), Value(100 * min(1, center+radius))}
+}
+
+// Distribution has the percentiles from 0 to 100 of some times, in milliseconds.
+type Distribution []Value
+
+// newDistribution returns the percentiles of n values, given the value at each index in ascending
+// order. It returns nil for no values.
+func newDistribution(n int, at func(index int) Value) (d Distribution) {
+	for percent := 0; percent <= 100 && n > 0; percent++ {
+		d = append(d, at(rank(n, percent)))
+	}
+	return d
+}
+
+// calls collects the latencies of all runs of a variant, in constant memory.
+type calls struct {
+	answered load.Latencies
+	failed   int
+}
+
+func (c *calls) add(sorted []int64) {
+	n := answered(sorted)
+	for _, nanos := range sorted[:n] {
+		c.answered.Add(time.Duration(nanos))
+	}
+	c.failed += len(sorted) - n
+}
+
+func (c *calls) distribution() Distribution {
+	n := c.answered.Count()
+	return newDistribution(n+c.failed, func(index int) Value {
+		if index >= n {
+			return never
+		}
+		return millis(int64(c.answered.Quantile(float64(index+1) / float64(n))))
+	})
+}

@@ -1,0 +1,212 @@
+package plan
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// fields are what a file, or one of its variants, may set.
+type fields struct {
+	Plan     `yaml:",inline"`
+	Workload *workload `yaml:"workload,omitempty"`
+	Seeds    *int      `yaml:"seeds,omitempty"`
+}
+
+// document is the content of a file.
+type document struct {
+	fields   `yaml:",inline"`
+	Variants []struct {
+		Name   string `yaml:"name"`
+		fields `yaml:",inline"`
+	} `yaml:"variants"`
+}
+
+// Decode parses and validates the file of one plan. Unknown fields are errors. A file that is no
+// complete plan and has no profile is read as a short one, which may omit any part; see shortPlan.
+// The result has the file's workload as operations, and each fault's jitter added to its time.
+func Decode(b []byte) (*Plan, error) {
+	s, err := DecodeStudy(b)
+	if err != nil {
+		return nil, err
+	}
+	if s.HasVariants() {
+		return nil, errors.New("plan: the file has variants; save one run of it with " +
+			"`lockstep sim --plan FILE --variant NAME --seed N`, and use that run's plan.yaml")
+	}
+	return s.Variants[0].Plan(s.Seed), nil
+}
+
+// DecodeStudy is Decode for a file that may have variants. It validates all of them.
+func DecodeStudy(b []byte) (*Study, error) {
+	var doc document
+	if err := decodeStrictly(&doc, b); err != nil {
+		return nil, err
+	}
+	// Only nodes can be decoded on top of each other, and only text can be decoded strictly.
+	var tree yaml.Node
+	if err := yaml.Unmarshal(b, &tree); err != nil {
+		return nil, fmt.Errorf("plan: %w", err)
+	}
+	root := tree.Content[0]
+	if len(root.Content) == 0 {
+		return nil, errEmpty
+	}
+	s := &Study{Seed: doc.Seed}
+	if len(doc.Variants) == 0 {
+		v, err := mergeVariant(root)
+		s.Variants = []*Variant{v}
+		if line := lineOf(err, root); line > 0 {
+			err = fmt.Errorf("line %d: %w", line, err)
+		}
+		return s, err
+	}
+	var list struct{ Variants []yaml.Node }
+	if err := root.Decode(&list); err != nil {
+		return nil, fmt.Errorf("plan: %w", err)
+	}
+	for i := range list.Variants {
+		if err := s.addVariant(root, &list.Variants[i]); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+var errEmpty = errors.New("plan: the file is empty")
+
+func decodeStrictly(doc *document, b []byte) error {
+	d := yaml.NewDecoder(bytes.NewReader(b))
+	d.KnownFields(true)
+	if err := d.Decode(doc); err != nil {
+		if errors.Is(err, io.EOF) {
+			return errEmpty
+		}
+		if yaml.Unmarshal(b, new([]any)) == nil {
+			return errors.New(`plan: the file is a list; put the line "faults:" before it`)
+		}
+		return fmt.Errorf("plan: %w", err)
+	}
+	if err := d.Decode(&yaml.Node{}); !errors.Is(err, io.EOF) {
+		return errors.New("plan: the file continues after the plan; it may have one document")
+	}
+	return nil
+}
+
+// nameLengthMax bounds the characters of a variant's name, which labels tables and charts.
+const nameLengthMax = 60
+
+// addVariant adds the variant that an item of the list in the file root describes.
+func (s *Study) addVariant(root, item *yaml.Node) error {
+	var own struct {
+		Name string
+		Seed *uint64
+	}
+	if err := item.Decode(&own); err != nil {
+		return fmt.Errorf("plan: %w", err)
+	}
+	isUnprintable := func(r rune) bool { return !unicode.IsGraphic(r) }
+	switch name := own.Name; {
+	case len(s.Variants) == VariantsMax:
+		return fmt.Errorf("line %d: more than %d variants; split the study", item.Line, VariantsMax)
+	case strings.TrimSpace(name) == "":
+		return fmt.Errorf("line %d: a variant needs a name", item.Line)
+	case utf8.RuneCountInString(name) > nameLengthMax || strings.ContainsFunc(name, isUnprintable):
+		return fmt.Errorf("line %d: a variant's name is one line of up to %d printable characters",
+			item.Line, nameLengthMax)
+	case s.Find(name) != nil:
+		return fmt.Errorf("line %d: two variants have the name %q; give each its own", item.Line, name)
+	case own.Seed != nil:
+		return fmt.Errorf("line %d: the variant %q has a seed, but all variants get the same seeds", item.Line, name)
+	}
+	v, err := mergeVariant(root, item)
+	if err != nil {
+		if line := lineOf(err, root, item); line > 0 && line != item.Line {
+			err = fmt.Errorf("line %d: %w", line, err)
+		}
+		return fmt.Errorf("the variant %q in line %d: %w", own.Name, item.Line, err)
+	}
+	v.Name = own.Name
+	s.Variants = append(s.Variants, v)
+	return nil
+}
+
+// mergeVariant decodes each layer on top of those before it, and validates the result. Sections
+// merge field by field, and lists are replaced.
+func mergeVariant(layers ...*yaml.Node) (*Variant, error) {
+	var given fields
+	if err := given.decode(layers); err != nil {
+		return nil, err
+	}
+	var f fields
+	invalidity := given.Validate()
+	isShort := invalidity != nil
+	if isShort && given.Profile != "" { // a drawn plan, which may have been cut off
+		return nil, fmt.Errorf("%w; only a plan without a profile may omit parts", invalidity)
+	}
+	if isShort {
+		f.Plan = shortPlan(given.Defaults)
+	}
+	if given.Workload != nil {
+		f.Workload, f.Clients.Pipeline = new(defaultWorkload), PipelineMax
+	}
+	if err := f.decode(layers); err != nil {
+		return nil, err
+	}
+	if isShort {
+		f.completeShortPlan()
+	}
+	if err := f.Validate(); err != nil {
+		return nil, err
+	}
+	if f.Workload != nil {
+		if err := f.Workload.validate(&f.Plan); err != nil {
+			return nil, invalid("workload", "workload: %w", err)
+		}
+	}
+	v := &Variant{merged: f, drawsOperations: isShort && f.Operations == nil && f.Workload == nil}
+	if f.Seeds != nil {
+		v.Seeds = *f.Seeds
+		if v.Seeds < 1 || v.Seeds > RunsMax {
+			return nil, invalid("seeds", "%d seeds; 1 to %d", v.Seeds, RunsMax)
+		}
+	}
+	return v, nil
+}
+
+func (f *fields) decode(layers []*yaml.Node) error {
+	for _, layer := range layers {
+		if err := layer.Decode(f); err != nil {
+			return fmt.Errorf("plan: %w", err)
+		}
+	}
+	return nil
+}
+
+// lineOf returns the line of the field that err concerns, in the last layer that has it, or 0.
+func lineOf(err error, layers ...*yaml.Node) int {
+	var e *fieldError
+	if !errors.As(err, &e) {
+		return 0
+	}
+	for _, layer := range slices.Backward(layers) {
+		for pair := range slices.Chunk(layer.Content, 2) {
+			key, value := pair[0], pair[len(pair)-1]
+			switch {
+			case key.Value != e.field:
+			case value.Kind == yaml.SequenceNode && e.item < len(value.Content):
+				return value.Content[e.item].Line
+			default:
+				return key.Line
+			}
+		}
+	}
+	return 0
+}

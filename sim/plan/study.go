@@ -1,0 +1,100 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/cespare/xxhash/v2"
+	"go.yaml.in/yaml/v3"
+)
+
+// The limits of a study. A run is one variant with one seed.
+const (
+	VariantsMax = 64
+	RunsMax     = 1_000_000
+)
+
+// Study is a file that describes a plan for each of its variants and for any seed.
+type Study struct {
+	// Seed is the seed that the file names, or 0.
+	Seed uint64
+	// Variants has one without a name if the file lists none.
+	Variants []*Variant
+}
+
+// HasVariants reports whether the file lists variants.
+func (s *Study) HasVariants() bool { return s.Variants[0].Name != "" }
+
+// Find returns the variant with that name, or nil.
+func (s *Study) Find(name string) *Variant {
+	for _, v := range s.Variants {
+		if v.Name == name {
+			return v
+		}
+	}
+	return nil
+}
+
+// Variant is a study's plan with some fields replaced.
+type Variant struct {
+	Name string
+	// Seeds is how many seeds the file asks for, or 0.
+	Seeds int
+
+	merged          fields // valid, and complete except for what depends on the seed
+	drawsOperations bool   // the plan is short, and has neither operations nor a workload
+}
+
+// Plan returns the variant's plan for a seed. It is an ordinary plan, which is valid and complete.
+func (v *Variant) Plan(seed uint64) *Plan {
+	p := v.merged.Plan
+	p.Seed, p.Faults, p.Operations = seed, slices.Clone(p.Faults), slices.Clone(p.Operations)
+	for i := range p.Faults {
+		// Faults with the same time and jitter stay together.
+		f := &p.Faults[i]
+		d := &generator{Stream: NewStream(seed, "jitter", uint64(f.At))}
+		f.At, f.Jitter = min(f.At+d.duration(0, f.Jitter), DurationMax), 0
+	}
+	if v.merged.Workload != nil {
+		v.merged.Workload.draw(&p)
+	} else if v.drawsOperations {
+		p.Operations = p.drawShortOperations()
+	}
+	return &p
+}
+
+// Settings returns the variant's fields as text, by paths such as "node.tick", for comparisons. It
+// omits the seeds, and has only a digest of listed operations.
+func (v *Variant) Settings() map[string]string {
+	f := v.merged
+	f.Seeds, f.Operations = nil, nil
+	var tree yaml.Node
+	if err := tree.Encode(f); err != nil {
+		panic(err) // cannot happen: every field has been decoded from YAML
+	}
+	all := map[string]string{}
+	flatten(all, "", &tree)
+	delete(all, "seed")
+	switch listed := v.merged.Operations; {
+	case v.drawsOperations:
+		all["operations"] = "random"
+	case len(listed) > 0:
+		all["operations"] = fmt.Sprintf("%d listed (%08x)", len(listed), xxhash.Sum64String(fmt.Sprint(listed))>>32)
+	}
+	return all
+}
+
+// flatten adds the fields of a section, and of the sections in it, to all.
+func flatten(all map[string]string, prefix string, section *yaml.Node) {
+	for pair := range slices.Chunk(section.Content, 2) {
+		path, value := prefix+pair[0].Value, pair[1]
+		if value.Kind == yaml.MappingNode {
+			flatten(all, path+".", value)
+			continue
+		}
+		value.Style = yaml.FlowStyle
+		text, _ := yaml.Marshal(value) // cannot fail for a node that was encoded
+		all[path] = strings.Join(strings.Fields(string(text)), " ")
+	}
+}

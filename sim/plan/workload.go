@@ -1,0 +1,95 @@
+package plan
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+)
+
+// workload is the section of a file that describes gets and puts in the open model: each call is due
+// at its time, whether or not earlier ones are answered. It lasts for the phase with faults. A Plan
+// has only the operations that are drawn from it, so that it shrinks like any other.
+type workload struct {
+	Rate        int `yaml:"rate"` // calls per second, of all clients together
+	ReadPercent int `yaml:"read_percent"`
+	// ValueBytes is added to the few bytes that make each value unique.
+	ValueBytes int `yaml:"value_bytes"`
+	Keys       int `yaml:"keys"`
+	// ReadsAt and WritesAt become Operation.Target.
+	ReadsAt  Target `yaml:"reads_at,omitempty"`
+	WritesAt Target `yaml:"writes_at,omitempty"`
+}
+
+// defaultWorkload has the values for the fields that the section omits.
+var defaultWorkload = workload{ReadPercent: 50, ValueBytes: 100, Keys: 16}
+
+// The limits of a workload. A run keeps all written values in memory, several times for each node.
+const (
+	workloadKeysMax  = 1000
+	workloadBytesMax = 32 << 20
+)
+
+// validate returns an error if the workload does not fit the valid plan p.
+func (w *workload) validate(p *Plan) error {
+	seconds := int((p.Safety + second - 1) / second)
+	atFollower := w.ReadsAt == Follower || w.WritesAt == Follower
+	switch {
+	case w.Rate < 1 || w.Rate > OperationsMax:
+		return fmt.Errorf("a rate of %d calls a second; 1 to %d", w.Rate, OperationsMax)
+	case w.Rate*seconds+len(p.Operations) > OperationsMax:
+		return fmt.Errorf("%d calls a second for %v are more than %d operations; lower rate or safety",
+			w.Rate, p.Safety, OperationsMax)
+	case w.ReadPercent < 0 || w.ReadPercent > 100:
+		return fmt.Errorf("read_percent %d; 0 to 100", w.ReadPercent)
+	case w.Keys < 1 || w.Keys > workloadKeysMax:
+		return fmt.Errorf("%d keys; 1 to %d", w.Keys, workloadKeysMax)
+	case w.ValueBytes < 0 || w.ValueBytes > PaddingMax:
+		return fmt.Errorf("value_bytes %d; 0 to %d", w.ValueBytes, PaddingMax)
+	case int64(w.Rate*seconds*(100-w.ReadPercent)/100)*int64(w.ValueBytes) > workloadBytesMax:
+		return fmt.Errorf("a run would write more than %d MiB; lower rate, value_bytes or safety", workloadBytesMax>>20)
+	case p.Clients.Padding != 0 || p.Clients.PaddingEvery != 0:
+		return errors.New("value_bytes sets the size of values; remove padding and padding_every from clients")
+	case p.MeasuredFrom() >= p.Safety:
+		return fmt.Errorf("the warm-up of %v leaves nothing to measure; lower warmup, or raise safety above it",
+			p.MeasuredFrom())
+	case atFollower && p.Nodes == 1:
+		return errors.New("one node has no follower to send calls to")
+	case p.Clients.LeaderReads && (w.ReadsAt == Follower || w.ReadsAt == Any):
+		return errors.New("followers refuse reads, since clients has leader_reads")
+	case !p.Clients.Forward && (w.WritesAt == Follower || w.WritesAt == Any):
+		return errors.New("followers refuse writes, unless clients has forward: true")
+	}
+	return cmp.Or(w.ReadsAt.validateForCalls(), w.WritesAt.validateForCalls())
+}
+
+// draw adds the workload's operations to p. Each second has Rate calls at random times, and a stream
+// of its own. So the count is known beforehand, and a longer run begins with the same calls.
+func (w *workload) draw(p *Plan) {
+	number := 0
+	for i := range p.Operations {
+		number = max(number, p.Operations[i].Number)
+	}
+	p.Clients.Padding = w.ValueBytes
+	times := make([]Duration, w.Rate)
+	for from := Duration(0); from < p.Safety; from += second {
+		d := &generator{Stream: NewStream(p.Seed, "workload", uint64(from))}
+		for i := range times {
+			times[i] = d.duration(from, from+second-1)
+		}
+		slices.Sort(times)
+		for _, at := range times {
+			if at >= p.Safety {
+				break
+			}
+			number++
+			o := Operation{At: at, Client: 1 + d.Below(p.Clients.Count), Do: Put, Target: w.WritesAt, Number: number}
+			o.Key = "k" + strconv.Itoa(1+d.Below(w.Keys))
+			if d.Below(100) < w.ReadPercent {
+				o.Do, o.Target = Get, w.ReadsAt
+			}
+			p.Operations = append(p.Operations, o)
+		}
+	}
+}

@@ -1,0 +1,138 @@
+package sim
+
+import (
+	"math"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+// Never is the latency of a call that failed or got no answer, and the time of a failover that did
+// not finish. It sorts after every real time.
+const Never = math.MaxInt64
+
+// Figures is what a run has measured between its warm-up and the end of the phase with faults. All
+// times are nanoseconds of simulated time.
+type Figures struct {
+	// Reads and Writes hold a latency for each of the plan's operations that was due in that time,
+	// in ascending order. It counts from when the operation was due.
+	Reads  []int64 `json:"reads,omitempty"`
+	Writes []int64 `json:"writes,omitempty"`
+	// WriteGap is the longest time between two acknowledged writes, or 0 if it is not known.
+	WriteGap int64    `json:"write_gap,omitempty"`
+	Failover Failover `json:"failover,omitzero"`
+	// Elections counts the terms that got a leader.
+	Elections int `json:"elections,omitempty"`
+	// Messages and Bytes count what the nodes sent to each other, and Syncs their syncs of files.
+	Messages int   `json:"messages,omitempty"`
+	Bytes    int64 `json:"bytes,omitempty"`
+	Syncs    int   `json:"syncs,omitempty"`
+	// Partial is set if the run ended before the phase with faults did, as a failure makes it.
+	Partial bool `json:"partial,omitempty"`
+}
+
+// meter measures a run. It only observes, so that it changes no trace.
+type meter struct {
+	w        *World
+	from     int64                     // the end of the warm-up
+	doneAt   map[*plan.Operation]int64 // when each operation that succeeded was answered
+	counts   Figures
+	failover failoverTimer
+}
+
+func (m *meter) init(w *World) {
+	m.w, m.from = w, int64(w.plan.MeasuredFrom())
+	m.doneAt = make(map[*plan.Operation]int64, len(w.plan.Operations))
+}
+
+func (m *meter) isMeasuring() bool { return m.w.now >= m.from && !m.w.healed }
+
+func (m *meter) observeMessage(bytes int) {
+	if m.isMeasuring() {
+		m.counts.Messages++
+		m.counts.Bytes += int64(bytes)
+	}
+}
+
+func (m *meter) observeSync() {
+	if m.isMeasuring() {
+		m.counts.Syncs++
+	}
+}
+
+func (m *meter) observeElection(leader *process) {
+	if m.isMeasuring() {
+		m.counts.Elections++
+	}
+	if !m.w.healed {
+		m.failover.observeElection(m.w.now, leader.number)
+	}
+}
+
+// observeFault is called when a fault begins. victim, and the leader before the fault, may be nil.
+func (m *meter) observeFault(f *plan.Fault, victim, leader *process) {
+	number := func(p *process) uint64 {
+		if p == nil {
+			return 0
+		}
+		return p.number
+	}
+	m.failover.observeFault(m.w.now, f, number(victim), number(leader), m.w.plan.Nodes)
+}
+
+// observeReturn is called when a call ends. The last page of an operation decides.
+func (m *meter) observeReturn(o *plan.Operation, outcome policy.Outcome) {
+	if outcome == policy.Done {
+		m.doneAt[o] = m.w.now
+	} else {
+		delete(m.doneAt, o)
+	}
+}
+
+// figures returns what has been measured until now.
+func (m *meter) figures() Figures {
+	f, p := m.counts, m.w.plan
+	f.Failover, f.Partial = m.failover.Failover, !m.w.healed
+	until := min(int64(p.Safety), m.w.now)
+	var acknowledged, due []int64 // of writes
+	for i := range p.Operations {
+		o := &p.Operations[i]
+		at, latency := int64(o.At), int64(Never)
+		if done, ok := m.doneAt[o]; ok {
+			latency = done - at
+			if o.Do.IsWrite() {
+				acknowledged = append(acknowledged, min(done, until))
+			}
+		}
+		switch {
+		case at < m.from || at >= until:
+		case o.Do.IsRead():
+			f.Reads = append(f.Reads, latency)
+		case o.Do.IsWrite():
+			f.Writes, due = append(f.Writes, latency), append(due, at)
+		}
+	}
+	slices.Sort(f.Reads)
+	slices.Sort(f.Writes)
+	if len(due) > 0 {
+		f.WriteGap = longestGap(acknowledged, slices.Min(due), slices.Max(due), until)
+	}
+	return f
+}
+
+// longestGap returns the longest time without an acknowledgement, from when the first measured
+// write was due. If the last one was never acknowledged, the final gap lasts until the end.
+func longestGap(acknowledged []int64, firstDue, lastDue, end int64) (longest int64) {
+	slices.Sort(acknowledged)
+	before := firstDue
+	for _, at := range acknowledged {
+		if at > before {
+			longest, before = max(longest, at-before), at
+		}
+	}
+	if before <= lastDue {
+		longest = max(longest, end-before)
+	}
+	return longest
+}
