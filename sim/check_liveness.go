@@ -43,7 +43,7 @@ func (w *World) nextFinalCheck() bool {
 		w.finalChecks.operations = w.finalRequests()
 	}
 	if w.finalChecks.sent == len(w.finalChecks.operations) {
-		return w.nextReadinessProbe()
+		return !w.checksOnlyClients() && w.nextReadinessProbe()
 	}
 	o := &w.finalChecks.operations[w.finalChecks.sent]
 	w.finalChecks.sent++

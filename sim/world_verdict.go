@@ -11,16 +11,17 @@ import (
 // checksOnlyClients reports whether the run continues after a node has broken one of its rules.
 func (w *World) checksOnlyClients() bool { return w.plan.Checks == plan.ClientChecks }
 
-// outageChecks fail if the cluster, or one of its nodes, stops working.
-var outageChecks = []string{"fatal", "liveness", "runaway", "start"}
-
 // fail ends the run with a failure of the named check, unless the plan has only the clients'
 // checks. The timeline highlights what the message names in forms such as "n3", "entry 71" and
 // "revision 9".
 func (w *World) fail(kind, format string, args ...any) {
-	if !w.checksOnlyClients() {
+	switch {
+	case !w.checksOnlyClients():
 		w.recordFailure(kind, format, args...)
-	} else if slices.Contains(outageChecks, kind) {
+	case kind == "liveness" || kind == "runaway": // the cluster does not settle
+		w.leaveUndecided(fmt.Sprintf(format, args...))
+		w.finished = true
+	case kind == "fatal" || kind == "start": // a node has stopped working
 		w.leaveUndecided(fmt.Sprintf(format, args...))
 	}
 }

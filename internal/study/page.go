@@ -45,7 +45,7 @@ type rowView struct {
 	Cells                []cellView
 }
 
-type cellView struct{ Median, Interval, Change string }
+type cellView struct{ Median, Interval, Basis, Change string }
 
 type chartView struct {
 	Title string
@@ -87,7 +87,7 @@ func (r *Results) table(label string, shown []figure) tableView {
 		row := rowView{Name: s.label, Runs: human.Thousands(s.Runs), Verdicts: s.verdicts()}
 		for _, f := range shown {
 			figure := s.summary(f.column)
-			cell := cellView{figure.Median.String(), figure.Interval(), s.change(f.column)}
+			cell := cellView{figure.Median.String(), figure.Interval(), s.basis(f.column), s.change(f.column)}
 			if figure.Low.String() == figure.High.String() {
 				cell.Interval = ""
 			}

@@ -53,6 +53,14 @@ func (v *Variant) summary(column string) Summary {
 	return Summary{Median: none, Low: none, High: none, Mean: none, Worst: none}
 }
 
+// basis returns a text such as "in 9 runs" if only some of the variant's runs have a figure.
+func (v *Variant) basis(column string) string {
+	if runs := v.Figures[column].Runs; runs > 0 && runs < v.Runs {
+		return "in " + human.Count(runs, "run")
+	}
+	return ""
+}
+
 // change formats how a figure differs from the baseline, if there is one.
 func (s series) change(column string) string {
 	if s.before == nil {
@@ -92,7 +100,7 @@ func (r *Results) WriteTable(out io.Writer) {
 		row := []string{s.label, human.Thousands(s.Runs)}
 		for _, f := range shown {
 			figure := s.summary(f.column)
-			parts := []string{figure.Median.String(), figure.margin()}
+			parts := []string{figure.Median.String(), figure.margin(), s.basis(f.column)}
 			if change := s.change(f.column); change != "" {
 				parts = append(parts, "("+change+")")
 			}

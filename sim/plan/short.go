@@ -36,7 +36,8 @@ func shortPlan(defaults Defaults) Plan {
 	if defaults == ProductionDefaults {
 		n, c := &p.Node, &p.Clients
 		n.SnapshotEntries, n.TailEntries = 0, 0
-		n.SegmentBytes, n.SessionWindow = 64<<20, 1024
+		// The size of segments affects no simulated time, and the checkers read each to its end.
+		n.SegmentBytes, n.SessionWindow = 256<<10, 1024
 		n.AvoidSlowNodes, n.FoundingVersion = true, FoundingVersionMax
 		p.Network.Connections = true
 		c.Pipeline, c.Deadline = PipelineMax, 10*second

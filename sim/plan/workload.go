@@ -9,8 +9,8 @@ import (
 )
 
 // workload is the section of a file that describes gets and puts in the open model: each call is due
-// at its time, whether or not earlier ones are answered. It lasts for the phase with faults. A Plan
-// has only the operations that are drawn from it, so that it shrinks like any other.
+// at its time, whether or not earlier ones are answered. A Plan has only the operations that are
+// drawn from it, so that it shrinks like any other.
 type workload struct {
 	Rate        int `yaml:"rate"` // calls per second, of all clients together
 	ReadPercent int `yaml:"read_percent"`
@@ -31,9 +31,14 @@ const (
 	workloadBytesMax = 32 << 20
 )
 
+// workloadStart returns when the calls begin: a second before they are measured. A client that calls
+// before the first election avoids the nodes that have refused it, and may stay at a follower for
+// longer than the warm-up.
+func (p *Plan) workloadStart() Duration { return max(0, p.MeasuredFrom()-second) }
+
 // validate returns an error if the workload does not fit the valid plan p.
 func (w *workload) validate(p *Plan) error {
-	seconds := int((p.Safety + second - 1) / second)
+	seconds := int((p.Safety+second-1)/second - p.workloadStart()/second)
 	atFollower := w.ReadsAt == Follower || w.WritesAt == Follower
 	switch {
 	case w.Rate < 1 || w.Rate > OperationsMax:
@@ -73,23 +78,24 @@ func (w *workload) draw(p *Plan) {
 	}
 	p.Clients.Padding = w.ValueBytes
 	times := make([]Duration, w.Rate)
-	for from := Duration(0); from < p.Safety; from += second {
+	start := p.workloadStart()
+	for from := start / second * second; from < p.Safety; from += second {
 		d := &generator{Stream: NewStream(p.Seed, "workload", uint64(from))}
 		for i := range times {
 			times[i] = d.duration(from, from+second-1)
 		}
 		slices.Sort(times)
 		for _, at := range times {
-			if at >= p.Safety {
-				break
-			}
-			number++
-			o := Operation{At: at, Client: 1 + d.Below(p.Clients.Count), Do: Put, Target: w.WritesAt, Number: number}
+			o := Operation{At: at, Client: 1 + d.Below(p.Clients.Count), Do: Put, Target: w.WritesAt}
 			o.Key = "k" + strconv.Itoa(1+d.Below(w.Keys))
 			if d.Below(100) < w.ReadPercent {
 				o.Do, o.Target = Get, w.ReadsAt
 			}
-			p.Operations = append(p.Operations, o)
+			if at >= start && at < p.Safety {
+				number++
+				o.Number = number
+				p.Operations = append(p.Operations, o)
+			}
 		}
 	}
 }

@@ -1,0 +1,19 @@
+# Why the shortest timeout of failover.yaml has no stable leader. It has only the clients' checks,
+# so that it also runs on a build without check-quorum or pre-vote.
+defaults: production
+checks: clients
+nodes: 5
+seeds: 100
+network: {latency_min: 4ms, latency_max: 6ms}
+disk: {sync_min: 4ms, sync_max: 6ms}
+node: {tick: 1200us, election_ticks: 10, heartbeat_ticks: 5}
+operations: []
+warmup: 200ms
+safety: 1500ms
+liveness: 500ms
+faults:
+  - {at: 300ms, jitter: 150ms, do: isolate, node: leader, stays: true}
+variants:
+  - {name: as above}
+  - {name: a heartbeat in each tick, node: {heartbeat_ticks: 1}}
+  - {name: syncs take no time, disk: {sync_min: 0s, sync_max: 0s}}
