@@ -56,7 +56,7 @@ export GO
 .DEFAULT_GOAL := help
 .PHONY: up down build build-raft-core run image binary release
 .PHONY: sim demo sim-nodes chaos check test test-all test-raft-core test-quick soak fuzz search sim-bugs sim-mutants sim-etcd chaos-canary sim-cover cover
-.PHONY: bench performance failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
+.PHONY: study bench performance failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
 .PHONY: peers etcd-compat etcd-suite etcd-apps kube kube-storage kube-move kube-bench kube-apiserver kube-runner
 .PHONY: verify fmt lint vuln generate generated cross no-replace api-compat deploy-check pictures tools gotestsum clean help help-all
 
@@ -175,6 +175,10 @@ cover: ## measure how much of the code the quick Go tests run
 	@echo "see bin/cover.html"
 
 ##@ Measure
+
+# ARGS="-seeds 10" only verifies which variants fail.
+study: build ## run the simulator's studies, and write docs/study-results.md (4 min)
+	@$(GO) run ./internal/devtools/study $(ARGS)
 
 # ARGS="--workload b --workers 16"
 # The baseline of the comparison is etcd with calls spread over its nodes, as its Go client sends them.

@@ -52,6 +52,36 @@ func (c *safetyChecker) checkAckedWrites(l *process) {
 	}
 }
 
+// checkLastAckedWriteSurvives verifies that some node still has the last acknowledged write. It is
+// for a run with plan.ClientChecks that never settles. No read can show the loss there, for example
+// because the nodes have noticed it and refuse to serve.
+func (c *safetyChecker) checkLastAckedWriteSurvives() {
+	revision := uint64(0)
+	for i := range c.w.history.h.Operations {
+		if o := &c.w.history.h.Operations[i]; o.Outcome == history.Done && !o.Stale {
+			revision = max(revision, o.Revision)
+		}
+	}
+	last := c.model.Applied()
+	if revision == 0 || revision > c.model.Summaries[last].Revision {
+		return
+	}
+	index := last
+	for c.model.Summaries[index-1].Revision >= revision {
+		index--
+	}
+	id := c.committed[index].id
+	hasEntry := func(p *process) bool {
+		v := c.view(p)
+		inMemory := index < v.first || (v.at(index) != nil && v.at(index).id == id)
+		return p.durable.contains(index, id) || (inMemory && !p.lostPower)
+	}
+	if !slices.ContainsFunc(c.w.processes, hasEntry) {
+		c.w.failPromise("acknowledged", "a client has seen revision %d, and no node has its entry %d any more",
+			revision, index)
+	}
+}
+
 // describeLostWrite describes how an acknowledged write is missing, or returns "".
 func (c *safetyChecker) describeLostWrite(l *process, o *history.Operation) string {
 	item, _, found := l.node.Machine().Get([]byte(o.Key))

@@ -4,13 +4,14 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 )
 
 func TestAForwardedWriteIsRefusedOnlyAfterItsLeader(t *testing.T) {
 	refusal := &cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNotLeader}
 	for order, fails := range map[string]bool{"alf": false, "f": false, "af": true, "fa": true, "auf": true} {
-		w := &World{}
+		w := &World{plan: &plan.Plan{}}
 		follower, leader := &process{w: w, number: 1}, &process{w: w, number: 2}
 		origin := &request{kind: kindWrite}
 		forwarded := &request{kind: kindWrite, origin: origin}

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -13,15 +14,21 @@ func (f *faultInjector) addCaveat(i int, what string) {
 
 const doesNotStay = "was healed although it stays: the other nodes were no quorum, or its victim had such a fault"
 
+// needsRunningNode lists the faults that do nothing to a node that is down.
+var needsRunningNode = []plan.Kind{plan.Crash, plan.Stop, plan.Pause, plan.Busy}
+
 // noteIfWeakened adds the caveats of fault i, which has just begun. The other parameters describe
 // its victim and the cluster before that.
 func (f *faultInjector) noteIfWeakened(i int, wasDown, hadLeader bool) {
 	fault := &f.w.plan.Faults[i]
-	if wasDown {
-		f.addCaveat(i, "began at a node that was down")
+	if wasDown && slices.Contains(needsRunningNode, fault.Do) {
+		f.addCaveat(i, "had no effect: its node was down")
 	}
 	if aimsAtLeader(fault) && !hadLeader {
 		f.addCaveat(i, "found no leader, and hit a random node")
+	}
+	if fault.Node == plan.Follower && !hadLeader {
+		f.addCaveat(i, "began while there was no leader, so its follower may have become the leader")
 	}
 	if fault.Stays && f.permanent[i] == nil {
 		f.addCaveat(i, doesNotStay)

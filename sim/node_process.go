@@ -40,6 +40,7 @@ type process struct {
 	clock      clock
 	cpu        cpu
 	up         bool
+	lostPower  bool // since its log was last recovered
 	// incarnation increases at each start and each exit. Events of an earlier incarnation are
 	// ignored.
 	incarnation uint64
@@ -278,6 +279,7 @@ func (p *process) crash(why string) {
 	}
 	p.cutPower()
 	p.halt()
+	p.lostPower = true
 }
 
 // cutPower replaces the disk's contents by what a power loss leaves.

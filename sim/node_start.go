@@ -183,6 +183,7 @@ func (p *process) startNode() {
 	p.w.contradictions.checkStart(p)
 	p.w.promptness.allowResend()
 	p.w.checks.checkRecovery(p, &recovered)
+	p.lostPower = false
 	p.w.founding.checkTakesPart(p)
 	p.checkStateReadable(recovered.Machine)
 	p.checkEntriesReadable(recovered.Entries)

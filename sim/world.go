@@ -135,6 +135,9 @@ func (r *jitterReader) Read(b []byte) (int, error) {
 // eventsMax bounds the events of a run. A run with more is stuck in a loop.
 const eventsMax = 50_000_000
 
+// stormEvents is more events than a plan's operations can make due at about the same time.
+const stormEvents = 3 * plan.OperationsMax
+
 // Run simulates p until it completes or a check fails. p must be valid. Concurrent calls run one at
 // a time, because Run replaces crypto/rand.Reader to make the nodes' randomness repeatable. It
 // turns on the assertions of all nodes in the process; one that fails panics. With
@@ -159,6 +162,7 @@ func Run(p *plan.Plan, o Options) Result {
 			w.history.h.Sort()
 			if w.checksOnlyClients() {
 				w.checkLinearizability()
+				w.checks.checkLastAckedWriteSurvives()
 			}
 			if w.running != nil && w.failure == nil {
 				w.failure = &Failure{Kind: "panic", Message: fmt.Sprint("during an event of n", w.running.number), At: w.now}
@@ -259,6 +263,11 @@ func (w *World) run(until int64) {
 			w.fail("runaway", "more than %d events", eventsMax)
 			return
 		}
+		// A storm of messages fails an inner check long before this, unless that check is off.
+		if len(w.queue.heap) > stormEvents && w.checksOnlyClients() {
+			w.fail("runaway", "more than %d events were due within milliseconds", stormEvents)
+			return
+		}
 		ev.handler(w, ev)
 		w.running = nil
 		if w.finished || w.healed && w.isQuiescent() && !w.nextFinalCheck() {
@@ -330,6 +339,9 @@ func (w *World) finish() Result {
 	}
 	if w.failure == nil && !w.contradictions.lost {
 		w.checkLinearizability()
+	}
+	if w.undecided != "" {
+		w.checks.checkLastAckedWriteSurvives()
 	}
 	return w.buildResult()
 }

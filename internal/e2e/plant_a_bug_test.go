@@ -26,10 +26,9 @@ const continuedShell = `set -o pipefail
 // notices the bug first depends on the plan generator, so only the saved plan must fail as shown.
 var seedsFailure = regexp.MustCompile(`(?m)^(seed \d+ failed:) read\n.*\n`)
 
-// TestPlantABug runs the walkthrough. Its clone is one of the working tree. The build cache serves
-// every package that does not depend on the bug.
-func TestPlantABug(t *testing.T) {
-	t.Parallel()
+// runInAClone runs the steps of a walkthrough that clones the repository, and returns their output.
+// The clone is one of the working tree. The build cache serves every package that is not edited.
+func runInAClone(t *testing.T, page string) string {
 	needs(t, "bash", "git", "make")
 	dir := t.TempDir()
 	origin, state := filepath.Join(dir, "origin"), writeFile(t, dir, "state", "")
@@ -45,7 +44,7 @@ func TestPlantABug(t *testing.T) {
 	}
 
 	var printed strings.Builder
-	for _, step := range walkthrough.Read(t, "../../docs/walkthroughs/plant-a-bug.md") {
+	for _, step := range walkthrough.Read(t, "../../docs/walkthroughs/"+page) {
 		step.Output = seedsFailure.ReplaceAllString(step.Output, "$1 …\n…\n")
 		shell := exec.CommandContext(t.Context(), "bash", "-c", continuedShell, "bash", state, step.Script)
 		shell.Dir, shell.Env = origin, env
@@ -53,10 +52,22 @@ func TestPlantABug(t *testing.T) {
 		t.Logf("%s%s", step.Script, out)
 		printed.WriteString(out)
 	}
+	return printed.String()
+}
+
+func TestChangeTheProtocol(t *testing.T) {
+	t.Parallel()
+	printed := runInAClone(t, "change-the-protocol.md")
+	require.Regexp(t, `(?m)^no fault .*\(-[89]\d%\) .* 0$`, printed, "writes are much faster, and none is lost")
+}
+
+func TestPlantABug(t *testing.T) {
+	t.Parallel()
+	printed := runInAClone(t, "plant-a-bug.md")
 
 	// The page's explanation holds: the node that answers the read has a successor.
 	staleAnswer := regexp.MustCompile(`(n\d+) becomes the leader .*\n.* commits .*\n.* old leader (n\d+) answers `)
-	m := staleAnswer.FindStringSubmatch(printed.String())
+	m := staleAnswer.FindStringSubmatch(printed)
 	require.NotNil(t, m, "no story has a new leader's commit before the old leader's answer")
 	require.NotEqual(t, m[1], m[2])
 

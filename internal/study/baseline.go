@@ -19,10 +19,13 @@ func (r *Results) CompareWith(baseline *Results) {
 			r.Differences = append(r.Differences, text)
 		}
 	}
-	if baseline.Version == r.Version {
-		add("the baseline has the same version, %s", r.Version)
-	} else {
-		add("the baseline has version %s, and this study %s", baseline.Version, r.Version)
+	add("the baseline is from version %s, and this study from %s", baseline.Version, r.Version)
+	hasOtherRuns := func(v *Variant) bool {
+		before := baseline.Find(v.Name)
+		return before == nil || before.TraceHash != v.TraceHash
+	}
+	if !slices.ContainsFunc(r.Variants, hasOtherRuns) {
+		add("all runs have the same traces as in the baseline; if you have changed the code, build it again")
 	}
 	if baseline.From != r.From {
 		add("the baseline's seeds begin at %d, and these at %d", baseline.From, r.From)

@@ -48,6 +48,7 @@ type collected struct {
 	failures      map[string]int // by check
 	samples       [][]sample     // in the order of figures
 	reads, writes calls
+	traceHash     uint64
 }
 
 // NewCollector returns a Collector that writes the CSV to rows. replay returns the command that
@@ -85,6 +86,7 @@ func (c *Collector) write(row []string) error {
 func (c *Collector) Add(variant int, r *fleet.Report) error {
 	v, f := c.variants[variant], &r.Figures
 	v.Runs++
+	v.traceHash += r.TraceHash
 	verdict, check, message := VerdictOf(r, v.Relaxed), "", r.Undecided
 	if r.Failure != nil {
 		check, message = r.Failure.Kind, r.Failure.Message
@@ -170,6 +172,7 @@ func (c *Collector) Results() *Results {
 		for check, runs := range v.failures {
 			v.Checks[check] = ShareOf(runs, v.Runs)
 		}
+		v.TraceHash = fleet.Hash(v.traceHash)
 		v.Reads, v.Writes = v.reads.distribution(), v.writes.distribution()
 		r.Variants = append(r.Variants, &v.Variant)
 	}

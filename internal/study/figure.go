@@ -81,11 +81,12 @@ type figure struct {
 
 // The columns of the figures that have a use of their own.
 const (
-	Failover = "failover_ms"
-	WriteGap = "write_gap_ms"
-	ReadP50  = "read_p50_ms"
-	WriteP50 = "write_p50_ms"
-	Messages = "messages_per_op"
+	Failover  = "failover_ms"
+	WriteGap  = "write_gap_ms"
+	ReadP50   = "read_p50_ms"
+	ReadP99   = "read_p99_ms"
+	Elections = "elections"
+	Messages  = "messages_per_op"
 )
 
 // figures is in the order of the columns. Add new ones at the end, for the readers of the CSV.
@@ -93,10 +94,10 @@ var figures = []figure{
 	{column: Failover, title: "failover", main: true, of: failover},
 	{column: WriteGap, title: "write gap", main: true, of: writeGap},
 	{column: ReadP50, title: "read p50", main: true, of: func(f *sim.Figures) Value { return latency(f.Reads, 50) }},
-	{column: "read_p99_ms", title: "read p99", main: true,
+	{column: ReadP99, title: "read p99", main: true,
 		of: func(f *sim.Figures) Value { return latency(f.Reads, 99) }},
 	{column: "read_max_ms", title: "slowest read", of: func(f *sim.Figures) Value { return latency(f.Reads, 100) }},
-	{column: WriteP50, title: "write p50", main: true, of: func(f *sim.Figures) Value { return latency(f.Writes, 50) }},
+	{column: "write_p50_ms", title: "write p50", main: true, of: func(f *sim.Figures) Value { return latency(f.Writes, 50) }},
 	{column: "write_p99_ms", title: "write p99", main: true,
 		of: func(f *sim.Figures) Value { return latency(f.Writes, 99) }},
 	{column: "write_max_ms", title: "slowest write", of: func(f *sim.Figures) Value { return latency(f.Writes, 100) }},
@@ -104,7 +105,7 @@ var figures = []figure{
 		of: func(f *sim.Figures) Value { return Value(done(f)) }},
 	{column: "operations_failed", title: "operations failed",
 		of: func(f *sim.Figures) Value { return Value(len(f.Reads) + len(f.Writes) - done(f)) }},
-	{column: "elections", title: "elections", of: func(f *sim.Figures) Value { return Value(f.Elections) }},
+	{column: Elections, title: "elections", of: func(f *sim.Figures) Value { return Value(f.Elections) }},
 	{column: Messages, title: "messages per operation",
 		of: func(f *sim.Figures) Value { return perOperation(f, int64(f.Messages)) }},
 	{column: "bytes_per_op", title: "bytes per operation",

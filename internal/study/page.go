@@ -87,11 +87,8 @@ func (r *Results) table(label string, shown []figure) tableView {
 		row := rowView{Name: s.label, Runs: human.Thousands(s.Runs), Verdicts: s.verdicts()}
 		for _, f := range shown {
 			figure := s.summary(f.column)
-			cell := cellView{figure.Median.String(), figure.Interval(), s.basis(f.column), s.change(f.column)}
-			if figure.Low.String() == figure.High.String() {
-				cell.Interval = ""
-			}
-			row.Cells = append(row.Cells, cell)
+			row.Cells = append(row.Cells,
+				cellView{figure.Median.String(), figure.Interval(), s.basis(f.column), s.change(f.column)})
 		}
 		t.Rows = append(t.Rows, row)
 	}

@@ -58,6 +58,8 @@ type Variant struct {
 	Runs      int  `json:"runs"`
 	Failed    int  `json:"failed"`
 	Undecided int  `json:"undecided"`
+	// TraceHash combines the trace hashes of all runs.
+	TraceHash string `json:"trace_hash"`
 	// Checks has the share of the runs that failed each check.
 	Checks map[string]Share `json:"failed_checks"`
 	// Figures has the figures that some run has, by their columns in the CSV.

@@ -80,9 +80,10 @@ func (s Summary) margin() string {
 	return fmt.Sprintf("±%.0f%%", 100*float64(max(s.High-s.Median, s.Median-s.Low)/s.Median))
 }
 
-// Interval formats the confidence interval, such as "12.1 to 12.6", or returns "".
+// Interval formats the confidence interval, such as "12.1 to 12.6". It returns "" if that is not
+// known, or too narrow to show.
 func (s Summary) Interval() string {
-	if s.Low.isNone() {
+	if s.Low.String() == s.High.String() {
 		return ""
 	}
 	return s.Low.String() + " to " + s.High.String()
@@ -121,7 +122,7 @@ func (r *Results) WriteTable(out io.Writer) {
 	}
 }
 
-// writeColumns aligns the cells by their width on a terminal, which package tabwriter does not know.
+// writeColumns aligns cells by their width on a terminal, which package tabwriter does not know.
 func writeColumns(out io.Writer, rows [][]string) {
 	widths := make([]int, len(rows[0]))
 	for _, row := range rows {

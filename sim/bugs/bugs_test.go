@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/testutil/short"
+	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 )
@@ -195,8 +196,13 @@ func TestCanary(t *testing.T) {
 	t.Parallel()
 	canaries, err := Find([]string{"append-answered-early", "quorum-one-too-small"})
 	require.NoError(t, err)
-	w, err := BuildMutants(t.Context(), canaries, t.TempDir())
+	harmful, err := Find([]string{"leader-reads-locally", "entries-not-synced", "retry-applied-twice"})
 	require.NoError(t, err)
+	w, err := BuildMutants(t.Context(), slices.Concat(canaries, harmful), t.TempDir())
+	require.NoError(t, err)
+	for _, b := range append(harmful, canaries[0]) {
+		t.Run(b.Name+" with the clients' checks", func(t *testing.T) { requireOnlyHarmFails(t, w, &b) })
+	}
 	for _, b := range canaries {
 		t.Run(b.Name, func(t *testing.T) {
 			v, err := w.Wake(t.Context(), &b)
@@ -211,6 +217,33 @@ func TestCanary(t *testing.T) {
 		})
 	}
 	require.False(t, hunt(t, w.Healthy(), 20).Found, "a bug that nobody woke")
+}
+
+// harmfulFaults has, for some bugs, the faults with which they harm a client.
+var harmfulFaults = map[string]string{
+	"leader-reads-locally":  "{at: 4s, for: 2s, do: isolate, node: leader}",
+	"entries-not-synced":    "{at: 4s, do: crash-all}",
+	"append-answered-early": "{at: 4s, do: crash-all}",
+	"retry-applied-twice":   "{at: 4s, for: 1s, do: client-cut, node: leader}",
+}
+
+// requireOnlyHarmFails verifies that with plan.ClientChecks a bug fails only if it harms a client.
+func requireOnlyHarmFails(t *testing.T, w *Woven, b *Bug) {
+	v, err := w.Wake(t.Context(), b)
+	require.NoError(t, err)
+	run := func(faults string, seeds int) *fleet.Failure {
+		p, err := plan.Decode([]byte("defaults: production\nchecks: clients\nsafety: 7s\nfaults: [" + faults + "]\n" +
+			"workload: {rate: 100, keys: 2, reads_at: deposed}\nclients: {attempt: 300ms}"))
+		require.NoError(t, err)
+		_, f, err := v.runPlan(t.Context(), p, seeds)
+		require.NoError(t, err)
+		return f
+	}
+	require.Nil(t, run("", 2))
+	f := run(harmfulFaults[b.Name], 200)
+	require.NotNil(t, f)
+	require.Contains(t, []string{"linearizability", "acknowledged", "exactly once", "answer"}, f.Kind, f.Message)
+	t.Logf("%s: %s", f.Kind, f.Message)
 }
 
 // A bug for which the simulator has no check fails the unit test that its file names.

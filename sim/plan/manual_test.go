@@ -3,18 +3,34 @@ package plan
 import (
 	"os"
 	"regexp"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
 func TestThePlansOfTheManualAreValid(t *testing.T) {
-	page, err := os.ReadFile("../../docs/simulator-plans.md")
-	require.NoError(t, err)
-	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(page, -1)
-	require.NotEmpty(t, blocks)
-	for _, block := range blocks {
-		_, err := Decode(block[1])
-		require.NoError(t, err, "%s", block[1])
+	for _, text := range slices.Concat(plansOf(t, "simulator-plans.md"), plansOf(t, "simulator-studies.md")) {
+		_, err := DecodeStudy([]byte(text))
+		require.NoError(t, err, text)
 	}
+}
+
+func TestTheManualShowsTheDefaults(t *testing.T) {
+	shown, err := Decode([]byte(plansOf(t, "simulator-plans.md")[1]))
+	require.NoError(t, err)
+	want, err := Decode([]byte("{defaults: production, workload: {rate: 200}}"))
+	require.NoError(t, err)
+	want.Warmup, want.Checks = new(want.MeasuredFrom()), AllChecks
+	require.Equal(t, want, shown)
+}
+
+func plansOf(t *testing.T, name string) (texts []string) {
+	page, err := os.ReadFile("../../docs/" + name)
+	require.NoError(t, err)
+	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
+		texts = append(texts, block[1])
+	}
+	require.NotEmpty(t, texts)
+	return texts
 }

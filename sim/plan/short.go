@@ -9,8 +9,8 @@ import (
 // have tiny snapshots and segments and ignore slow nodes, so that a short run finds more bugs.
 type Defaults string
 
-// ProductionDefaults gives the nodes the default settings of `lockstep serve`, and the clients those
-// of the Go client. These clients are close to the nodes, and send their calls to the leader.
+// ProductionDefaults gives the nodes the default settings of `lockstep serve`, and the clients
+// those of the Go client. These clients are close to the nodes, and send their calls to the leader.
 const ProductionDefaults Defaults = "production"
 
 func (d Defaults) validate() error {

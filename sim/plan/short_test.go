@@ -33,7 +33,7 @@ func TestAShortPlanGetsWhatItOmits(t *testing.T) {
 		require.Error(t, err, wrong)
 	}
 	_, err = Decode([]byte("{}"))
-	require.ErrorContains(t, err, "only a plan with faults or operations")
+	require.ErrorContains(t, err, "the file is empty")
 	_, err = Decode([]byte("- {at: 1s, do: crash}"))
 	require.ErrorContains(t, err, `put the line "faults:" before it`)
 }

@@ -8,9 +8,9 @@ import (
 	"strconv"
 )
 
-// workload is the section of a file that describes gets and puts in the open model: each call is due
-// at its time, whether or not earlier ones are answered. A Plan has only the operations that are
-// drawn from it, so that it shrinks like any other.
+// workload is the section of a file that describes gets and puts in the open model: each call is
+// due at its time, whether or not earlier ones are answered. A Plan has only the operations that
+// are drawn from it, so that it shrinks like any other.
 type workload struct {
 	Rate        int `yaml:"rate"` // calls per second, of all clients together
 	ReadPercent int `yaml:"read_percent"`
@@ -31,9 +31,9 @@ const (
 	workloadBytesMax = 32 << 20
 )
 
-// workloadStart returns when the calls begin: a second before they are measured. A client that calls
-// before the first election avoids the nodes that have refused it, and may stay at a follower for
-// longer than the warm-up.
+// workloadStart returns when the calls begin: a second before they are measured. A client that
+// calls before the first election avoids the nodes that have refused it, and may stay at a follower
+// for longer than the warm-up.
 func (p *Plan) workloadStart() Duration { return max(0, p.MeasuredFrom()-second) }
 
 // validate returns an error if the workload does not fit the valid plan p.
@@ -69,8 +69,8 @@ func (w *workload) validate(p *Plan) error {
 	return cmp.Or(w.ReadsAt.validateForCalls(), w.WritesAt.validateForCalls())
 }
 
-// draw adds the workload's operations to p. Each second has Rate calls at random times, and a stream
-// of its own. So the count is known beforehand, and a longer run begins with the same calls.
+// draw adds the workload's operations to p. Each second has Rate calls at random times, and a
+// stream of its own. So the count is known beforehand, and a longer run begins with the same calls.
 func (w *workload) draw(p *Plan) {
 	number := 0
 	for i := range p.Operations {

@@ -17,14 +17,25 @@ type itemList struct {
 // single item can be removed. This is Zeller's ddmin algorithm without the step that tests a block
 // on its own: removing the other blocks reaches the same result.
 func (s *shrinker) deltaDebug(l itemList) {
+	before := s.best
 	for size := l.count(s.best); size > 0 && !s.isExhausted(); {
 		gone := s.removeBlocks(l, size)
 		if size == 1 && !gone {
 			return
 		}
-		size = min((size+1)/2, l.count(s.best))
+		count := l.count(s.best)
+		size = min((size+1)/2, count)
+		// Trying each of a workload's thousands of operations would use up the time. Large blocks
+		// may succeed in the next round, after other reductions or under other seeds.
+		hasNextRound := s.best != before || s.seeds < s.o.Seeds
+		if count > manyItems && size < count/blocksMax && hasNextRound {
+			return
+		}
 	}
 }
+
+// A list of more than manyItems is split into at most blocksMax blocks, while that makes progress.
+const manyItems, blocksMax = 256, 16
 
 // removeBlocks splits the plan's items, such as its faults, into blocks of the given size, and
 // tries once to remove each block. It keeps a removal if the plan still fails, and reports whether

@@ -1,5 +1,5 @@
-# When lease reads break. The leader's clock runs slow, and then the leader is cut off. It still gets
-# the reads, while the writes go to its successor.
+# When lease reads break. The leader's clock runs slow, and then the leader is cut off. It still
+# gets the reads, while the writes go to its successor.
 defaults: production
 checks: clients
 seeds: 200

@@ -1,4 +1,4 @@
-# The setups that docs/studies.md compares with real nodes on one machine.
+# The setups that docs/study-results.md compares with real nodes on one machine.
 defaults: production
 seeds: 20
 network: {latency_min: 60us, latency_max: 60us}

@@ -8,12 +8,12 @@ network: {latency_min: 4ms, latency_max: 6ms}
 disk: {sync_min: 4ms, sync_max: 6ms}
 node: {tick: 1200us, election_ticks: 10, heartbeat_ticks: 5}
 operations: []
-warmup: 200ms
-safety: 1500ms
+warmup: 500ms
+safety: 2400ms
 liveness: 500ms
 faults:
-  - {at: 300ms, jitter: 150ms, do: isolate, node: leader, stays: true}
+  - {at: 1s, jitter: 150ms, do: isolate, node: leader, stays: true}
 variants:
-  - {name: as above}
+  - {name: unchanged}
   - {name: a heartbeat in each tick, node: {heartbeat_ticks: 1}}
   - {name: syncs take no time, disk: {sync_min: 0s, sync_max: 0s}}

@@ -94,7 +94,7 @@ func viewOf(in *Input, r *record) view {
 	switch {
 	case v.Standing == page.Good && in.Undecided != "":
 		v.Standing, v.Headline = page.Open, "Undecided"
-		v.Message = "No client was harmed, but " + clean(in.Undecided) + "."
+		v.Message = "No harm to a client was found, but " + clean(in.Undecided) + "."
 	case v.Standing == page.Good && len(in.Plan.Relaxations()) > 0:
 		v.Headline = "Passed with caveats"
 	case v.Standing == page.Good:

@@ -1,26 +1,22 @@
 // Command performance measures every table of docs/performance.md in one sitting, and writes the
 // tables into that page, each with its commands. Run it with `make performance`, which also draws
-// the charts. It replaces the text between two comments, and only if all measurements succeed:
-//
-//	<!-- measured: failover -->
-//	<!-- end -->
+// the charts. It changes the page only if all measurements succeed; see package measured.
 //
 // If the environment variable KV_STORE names a clone of shrtyk/kv-store with its binary kv-store,
 // that store gets a column too. tables.go has the measurements.
 package main
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"flag"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/devtools/measured"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/quote"
 )
@@ -33,8 +29,6 @@ const (
 	// attemptsMax bounds the runs of a command that reports its own result as invalid.
 	attemptsMax = 3
 )
-
-var blockPattern = regexp.MustCompile(`(?s)<!-- measured: (\S+) -->\n.*?<!-- end -->`)
 
 func main() {
 	resume := flag.Bool("resume", false, "keep what this build has measured in the last two hours")
@@ -69,30 +63,11 @@ func measurePage(resume bool) error {
 	if err != nil {
 		return err
 	}
-	text, err := fill(string(page), blocks)
+	text, err := measured.Fill(string(page), blocks)
 	if err != nil {
 		return err
 	}
 	return os.WriteFile(pageFile, []byte(text), 0o644)
-}
-
-// fill returns page with the given text in each of its blocks.
-func fill(page string, blocks map[string]string) (_ string, err error) {
-	filled := map[string]bool{}
-	page = blockPattern.ReplaceAllStringFunc(page, func(old string) string {
-		name := blockPattern.FindStringSubmatch(old)[1]
-		if blocks[name] == "" || strings.Count(old, "<!-- measured:") > 1 {
-			err = fmt.Errorf("the page's block %q is unknown, or has no end", name)
-		}
-		filled[name] = true
-		return fmt.Sprintf("<!-- measured: %s -->\n\n%s\n\n<!-- end -->", name, strings.TrimSpace(blocks[name]))
-	})
-	for name := range blocks {
-		if !filled[name] {
-			err = cmp.Or(err, fmt.Errorf("the page has no block %q", name))
-		}
-	}
-	return page, err
 }
 
 // runner runs benchmarks, and saves their results so that a failure does not cost the sitting.

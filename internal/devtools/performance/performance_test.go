@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/devtools/measured"
 	"github.com/stretchr/testify/require"
 )
 
@@ -17,11 +18,11 @@ func TestEveryTableOfThePageIsMeasured(t *testing.T) {
 	for _, b := range blocks {
 		texts[b.name] = "measured"
 	}
-	filled, err := fill(string(page), texts)
+	filled, err := measured.Fill(string(page), texts)
 	require.NoError(t, err)
 	require.NotContains(t, filled, "\n|")
 
-	_, err = fill(strings.Replace(filled, "<!-- end -->", "", 1), texts)
+	_, err = measured.Fill(strings.Replace(filled, "<!-- end -->", "", 1), texts)
 	require.ErrorContains(t, err, "has no end")
 }
 

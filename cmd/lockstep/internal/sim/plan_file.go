@@ -73,7 +73,8 @@ func (s *settings) refuseUserClients(p *plan.Plan) error {
 		return nil
 	}
 	name := "FILE"
-	if abs, err := filepath.Abs(s.File); err == nil && s.File != stdio { // go test changes the directory
+	abs, err := filepath.Abs(s.File) // go test changes the directory
+	if err == nil && s.File != stdio {
 		name = abs
 	}
 	pattern := regexp.QuoteMeta(p.User.Test)

@@ -198,7 +198,7 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording, report
 	}
 	fmt.Fprintf(out, "%s: %s, trace hash %s\n", what, verdict, fleet.Hash(sum.TraceHash()))
 	if report.Undecided != "" {
-		fmt.Fprintf(out, "  no client was harmed, but %s\n", report.Undecided)
+		fmt.Fprintf(out, "  no harm to a client was found, but %s\n", report.Undecided)
 	}
 	fmt.Fprintf(out, "  %v simulated, %s, %s: %s\n", sum.Simulated.Round(time.Millisecond),
 		human.Count(int(sum.Events), "event"), human.Count(sum.Operations, "operation"), formatCounts(sum.Outcomes))

@@ -1,0 +1,31 @@
+package main
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/internal/study"
+	"github.com/stretchr/testify/require"
+)
+
+// CI does not build the changed protocols.
+func TestTheEditsFit(t *testing.T) {
+	for _, b := range builds {
+		text, err := os.ReadFile("../../../" + b.Edits[0].File)
+		require.NoError(t, err)
+		require.Equal(t, 1, strings.Count(string(text), b.Edits[0].Old), b.Name)
+	}
+}
+
+func TestOnlyTheExpectedVariantsMayFail(t *testing.T) {
+	e := expectation{check: "liveness", must: []string{"must"}, may: []string{"may"}}
+	failed := func(name, check string) *study.Variant {
+		return &study.Variant{Name: name, Failed: 1, Checks: map[string]study.Share{check: {Runs: 1}}}
+	}
+	verify := func(variants ...*study.Variant) error { return e.verify(&study.Results{Variants: variants}) }
+	require.NoError(t, verify(failed("must", "liveness"), failed("may", "liveness"), &study.Variant{Name: "other"}))
+	require.ErrorContains(t, verify(&study.Variant{Name: "must"}), "should fail")
+	require.ErrorContains(t, verify(failed("must", "state")), "unexpectedly")
+	require.ErrorContains(t, verify(failed("must", "liveness"), failed("other", "liveness")), "unexpectedly")
+}

@@ -1,0 +1,160 @@
+package study
+
+import (
+	"bytes"
+	"encoding/csv"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
+	"github.com/lockstepdb/lockstep/sim"
+	"github.com/lockstepdb/lockstep/sim/fleet"
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/stretchr/testify/require"
+)
+
+const hostileName = `=1+1,"</svg><b id=x>`
+
+// collect returns the results and the CSV of two variants with 20 seeds. Seed n has a failover of
+// n*scale ms, and writes of 1 to 100 ms. In the second variant, seeds 1 to 5 go wrong.
+func collect(t testing.TB, scale int64) (*Results, [][]string) {
+	s, err := plan.DecodeStudy(fmt.Appendf(nil,
+		"defaults: production\nnodes: %d\nvariants: [{name: plain}, {name: %q, checks: clients}]", 2+scale, hostileName))
+	require.NoError(t, err)
+	var rows bytes.Buffer
+	c := NewCollector(&rows, s.Variants, func(v *plan.Variant, seed uint64) string { return fmt.Sprint("seed ", seed) })
+	for seed := range int64(20) {
+		for variant, v := range s.Variants {
+			r := fleet.Report{Seed: uint64(seed + 1), Events: 1, TraceHash: uint64(scale)}
+			r.Caveats = v.Plan(0).Relaxations()
+			f := &r.Figures
+			f.Failover = sim.Failover{Outcome: sim.NewLeader, Nanoseconds: (seed + 1) * scale * 1e6}
+			f.Messages = 450
+			for i := range int64(100) {
+				f.Writes = append(f.Writes, (i+1)*1e6)
+			}
+			switch int64(variant) * (seed + 1) {
+			case 1:
+				f.Failover = sim.Failover{Outcome: sim.NoNewLeader, Nanoseconds: sim.Never}
+			case 2:
+				f.Failover = sim.Failover{Outcome: sim.NoLeaderAtFault}
+			case 3:
+				f.Writes[98], f.Writes[99] = sim.Never, sim.Never
+				r.Failure = &fleet.Failure{Kind: "linearizability", Message: "<i>stale"}
+			case 4:
+				r.Undecided = "no leader"
+			case 5:
+				r = fleet.Report{Seed: r.Seed, Failure: &fleet.Failure{Kind: fleet.Crash}}
+			}
+			require.NoError(t, c.Add(variant, &r))
+		}
+	}
+	records, err := csv.NewReader(&rows).ReadAll()
+	require.NoError(t, err)
+	return c.Results(), records
+}
+
+func TestSummaries(t *testing.T) {
+	r, _ := collect(t, 1)
+	require.Equal(t, Summary{
+		Runs: 20, Median: 10, Low: 6, High: 15, Mean: 10.5, Worst: 20, MedianReplay: "seed 10", WorstReplay: "seed 20",
+	}, r.Variants[0].Figures[Failover])
+	require.Equal(t, Value(99), r.Variants[0].Figures["write_p99_ms"].Median)
+	require.Equal(t, Value(4.5), r.Variants[0].Figures[Messages].Median)
+	require.InDelta(t, 50, float64(r.Variants[0].Writes[50]), 0.1)
+	require.Empty(t, r.Variants[0].Notes)
+
+	v := r.Variants[1]
+	require.Equal(t, 18, v.Figures[Failover].Runs, "no leader at the fault, and a crash")
+	require.Equal(t, never, v.Figures[Failover].Worst)
+	require.Equal(t, "seed 3", v.Figures["write_p99_ms"].WorstReplay)
+	require.Equal(t, "seed 3", v.Figures["operations_done"].WorstReplay)
+	require.Equal(t, never, v.Writes[100])
+	require.Equal(t, "1 crash, 1 linearizability, 1 undecided", v.verdicts())
+	require.Len(t, v.Problems, 3)
+	require.Len(t, r.Notes(), 5)
+}
+
+func TestTheCSVHasARowForEachRun(t *testing.T) {
+	_, records := collect(t, 1)
+	require.Len(t, records, 41)
+	line := func(i int) string { return strings.Join(records[i][1:6], ",") }
+	require.Equal(t, "seed,verdict,check,failover_outcome,failover_ms", line(0))
+	require.Equal(t, "1,passed,,new leader,1", line(1))
+	require.Equal(t, "1,passed with caveats,,no new leader,inf", line(2))
+	require.Equal(t, "2,passed with caveats,,no leader at the fault,", line(4))
+	require.Equal(t, "3,failed,linearizability,new leader,3", line(6))
+	require.Equal(t, "4,undecided,,new leader,4", line(8))
+	require.Equal(t, "'"+hostileName, records[2][0])
+	require.Contains(t, records[10][len(records[10])-1], "only the clients' checks")
+}
+
+// The ranks are those of the tables for the sign test.
+func TestIntervals(t *testing.T) {
+	for n, want := range map[int]int{1: 0, 5: 0, 6: 1, 9: 2, 20: 6, 100: 40, 1000: 469, 1_000_000: 499_020} {
+		require.Equal(t, want, medianIntervalRank(n), n)
+	}
+	require.InDelta(t, 3.70, float64(ShareOf(0, 100).High), 0.01)
+	require.InDelta(t, 40.38, float64(ShareOf(50, 100).Low), 0.01)
+}
+
+// withBaseline returns results with a baseline that was saved and read again.
+func withBaseline(t testing.TB) *Results {
+	before, _ := collect(t, 1)
+	text, err := json.Marshal(before)
+	require.NoError(t, err)
+	before, err = Decode(text)
+	require.NoError(t, err)
+	r, _ := collect(t, 3)
+	r.CompareWith(before)
+	return r
+}
+
+func TestABaseline(t *testing.T) {
+	var table strings.Builder
+	withBaseline(t).WriteTable(&table)
+	require.Regexp(t, `\nplain \(baseline\) +20 +10 ±50% +50 ±0% +99 ±0% +0\n`, table.String())
+	require.Regexp(t, `\nplain +20 +30 ±50% \(\+200%\) +50 ±0% \(~0%\) `, table.String())
+	require.Contains(t, table.String(), " in 18 runs")
+	require.Contains(t, table.String(), `"plain" has nodes: 3 in the baseline, and nodes: 5 here`)
+	require.NotContains(t, table.String(), "same traces")
+
+	same, _ := collect(t, 1)
+	same.CompareWith(same)
+	require.Contains(t, same.Differences[1], "same traces")
+}
+
+// No file can make the comparison panic.
+func FuzzBaseline(f *testing.F) {
+	r, _ := collect(f, 1)
+	text, err := json.Marshal(r)
+	require.NoError(f, err)
+	f.Add(text)
+	f.Add([]byte(`{"format": "` + format + `", "variants": [{"name": "plain", "write_percentiles_ms": [-1, 1e308]}]}`))
+	f.Fuzz(func(t *testing.T, text []byte) {
+		if before, err := Decode(text); err == nil {
+			after := *r
+			after.CompareWith(before)
+			after.WriteTable(&bytes.Buffer{})
+			require.NoError(t, after.WritePage(&bytes.Buffer{}))
+		}
+	})
+}
+
+func TestPageInABrowser(t *testing.T) {
+	b := pagetest.Start(t)
+	var page bytes.Buffer
+	require.NoError(t, withBaseline(t).WritePage(&page))
+	for _, s := range []pagetest.Screen{pagetest.Laptop, {Width: 390, Height: 800, Dark: true}} {
+		t.Run(s.String(), func(t *testing.T) {
+			b.Open(t, page.Bytes(), s, "")
+			require.Equal(t, "Failed: 2 of 40 runs", b.Text(`document.querySelector("h1").textContent`))
+			require.False(t, b.Yes(`document.querySelector("#x, td i") != null`), "a name or a message became markup")
+			require.Contains(t, b.Text(`document.querySelector(".charts svg").textContent`), hostileName)
+			b.FitsAcross()
+			require.Empty(t, b.Overlaps(".charts svg"))
+		})
+	}
+}

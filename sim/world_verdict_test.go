@@ -1,0 +1,93 @@
+package sim
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/internal/lib/invariant"
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/lockstepdb/lockstep/sim/trace"
+	"github.com/stretchr/testify/require"
+)
+
+// slowLeaderClock makes the leader's lease outlast the election of its successor.
+const slowLeaderClock = `defaults: production
+node: {lease_reads: true}
+workload: {rate: 200, keys: 1, reads_at: deposed, writes_at: leader}
+safety: 6s
+faults:
+  - {at: 2s, for: 4s, do: drift, node: leader, ppm: -900000, beyond: %v}
+  - {at: 3s, for: 3s, do: isolate, node: leader}
+checks: %s
+`
+
+func TestDriftBeyondTheAssumptions(t *testing.T) {
+	r := runText(t, fmt.Sprintf(slowLeaderClock, true, "all"))
+	require.Equal(t, "lease", r.Failure.Kind)
+	require.True(t, r.Figures.Partial)
+
+	r = runText(t, fmt.Sprintf(slowLeaderClock, true, "clients"))
+	require.Equal(t, "linearizability", r.Failure.Kind, "the leader lease's check is off")
+	require.Len(t, r.Caveats, 2)
+
+	r = runText(t, strings.Replace(fmt.Sprintf(slowLeaderClock, false, "all"), "900000", "490000", 1))
+	require.Nil(t, r.Failure)
+	require.Equal(t, []string{
+		"fault 1 (drift) was weakened: a clock's drift was limited to 6%; beyond: true lifts that limit",
+	}, r.Caveats)
+}
+
+func TestARunThatNeverSettlesIsUndecidedAndEndsOnTime(t *testing.T) {
+	const unstable = "node: {tick: 1ms}\nnetwork: {latency_min: 30ms, latency_max: 30ms}\nsafety: 1s\nliveness: 1s\n"
+	require.Equal(t, "liveness", runText(t, unstable).Failure.Kind)
+	r := runText(t, unstable+"checks: clients")
+	require.Nil(t, r.Failure)
+	require.NotEmpty(t, r.Undecided)
+	require.LessOrEqual(t, r.Simulated, int64(2e9))
+}
+
+func TestWithTheClientsChecksAssertionsAreOffAndAPanicStillChecksTheHistory(t *testing.T) {
+	p, err := plan.Decode(fmt.Appendf(nil, slowLeaderClock, true, "clients"))
+	require.NoError(t, err)
+	var lost Result
+	require.PanicsWithValue(t, "planted", func() {
+		Run(p, Options{Lost: func(r Result) { lost = r }, Events: func(e *trace.Event) {
+			require.False(t, invariant.Enabled())
+			if e.Kind == trace.Heal {
+				panic("planted")
+			}
+		}})
+	})
+	require.Equal(t, "linearizability", lost.Failure.Kind)
+	require.True(t, invariant.Enabled())
+}
+
+func TestNoFaultIsWeakenedWithoutAWord(t *testing.T) {
+	const down = "{at: 3s, for: 2s, do: crash, node: 1}, "
+	for faults, want := range map[string]string{
+		"{at: 3s, for: 1s, do: crash, node: leader}":                    "",
+		"{at: 0s, for: 6s, do: disk-slow, node: 1, latency: 1ms}":       "",
+		"{at: 0s, for: 6s, do: isolate, node: follower}":                "no running node had its role",
+		"{at: 200ms, for: 1s, do: isolate, node: follower}":             "may have become the leader",
+		"{at: 200ms, for: 1s, do: isolate, node: leader}":               "found no leader",
+		"{at: 7s, do: crash, node: 1}":                                  "due after the phase with faults",
+		"{at: 5s, for: 2s, do: crash, node: 1}":                         "cut short",
+		"{at: 3s, when: hands-over, do: crash, node: itself}":           "its event did not occur",
+		"{at: 3s, for: 1s, do: disk-error, node: 1, op: read, nth: 99}": "its disk operation did not occur",
+		down + "{at: 4s, for: 1s, do: pause, node: 1}":                  "its node was down",
+		"{at: 3s, do: wipe, node: 1}, {at: 4s, do: wipe, node: 2}":      "fault 2 (wipe) was skipped",
+		"{at: 3s, for: 100ms, do: freeze, node: 1}":                     "left the clock running",
+
+		"{at: 3s, do: crash, node: 1, stays: true}, {at: 4s, do: crash, node: 2, stays: true}": "although it stays",
+	} {
+		r := runText(t, "node: {lease_reads: true}\nsafety: 6s\nfaults: ["+faults+"]")
+		require.Nil(t, r.Failure, faults)
+		if want == "" {
+			require.Empty(t, r.Caveats, faults)
+			continue
+		}
+		require.Len(t, r.Caveats, 1, faults)
+		require.Contains(t, r.Caveats[0], want)
+	}
+}
