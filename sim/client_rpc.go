@@ -64,6 +64,8 @@ type rpc struct {
 	opening     bool   // the latest attempt opens a session
 	unknown     bool   // some attempt may have taken effect
 	sent        int64  // when the attempt that was answered last was sent
+	// takenBy is the incarnation of the process that has taken the latest attempt, or 0.
+	takenBy uint64
 }
 
 // isObsolete reports whether the RPC has finished, or its client has crashed since it began.
@@ -153,7 +155,7 @@ func (c *rpcClient) send(k *rpc, d *policy.Decision) {
 		}
 	}
 	node := uint64(d.Node + 1)
-	k.node = node
+	k.node, k.takenBy = node, 0
 	if k.probed = 0; d.Probe {
 		k.probed = node
 	}
@@ -205,7 +207,10 @@ func onAttemptTimeout(w *World, ev *event) {
 		return
 	}
 	c := k.caller
-	if w.plan.Clients.Doubling && uint32(ev.a) == k.attempt && k.probed != 0 && w.canAnswerProbe(k.probed) {
+	// A real probe shares its connection with the attempt, so it fails if the attempt was lost.
+	isBroken := w.plan.Defaults == plan.ProductionDefaults && k.takenBy != w.process(k.node).incarnation
+	isProbed := w.plan.Clients.Doubling && uint32(ev.a) == k.attempt && k.probed != 0
+	if isProbed && !isBroken && w.canAnswerProbe(k.probed) {
 		if end := c.policy.AttemptEnd(&k.op, policy.Traffic{ProbedAt: w.now}); end > w.now {
 			w.probe(probeAttemptDoubled)
 			if end < k.op.Deadline {

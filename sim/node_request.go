@@ -113,6 +113,9 @@ func onRequestArrival(w *World, ev *event) {
 		// because it would be served at once; other requests wait in the inbox.
 		w.deliverRequest(50_000_000, ev.a, 1, r)
 	default:
+		if r.attempt == r.call.attempt {
+			r.call.takenBy = p.incarnation
+		}
 		p.handleRequest(r)
 	}
 }

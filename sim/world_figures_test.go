@@ -89,6 +89,13 @@ faults: [{at: 5s, for: 4s, do: crash-all}]`)
 	require.InDelta(t, 4.5e9, r.Figures.WriteGap, 0.5e9, "from the last write before the fault")
 }
 
+// A call must not wait for an attempt that was lost while its node had no power.
+func TestCallsOutlastAPowerLoss(t *testing.T) {
+	r := runText(t, "{defaults: production, workload: {rate: 100}, faults: [{at: 4s, for: 5s, do: crash-all}]}")
+	require.NotContains(t, r.Figures.Reads, int64(Never))
+	require.NotContains(t, r.Figures.Writes, int64(Never))
+}
+
 func TestFailover(t *testing.T) {
 	const isolate = "{at: 6s, for: 3s, do: isolate, node: leader}"
 	for faults, want := range map[string]FailoverOutcome{

@@ -90,7 +90,13 @@ func (s series) class() string {
 
 // FigureChart draws the median of a figure in each variant, with its confidence interval.
 func (r *Results) FigureChart(column, title string) string {
-	return r.intervalChart(title, "ms", func(v *Variant) (value, low, high Value) {
+	all := r.series()
+	for i := range all {
+		if basis := all[i].basis(column); basis != "" {
+			all[i].label += ", " + basis
+		}
+	}
+	return intervalChart(title, "ms", all, func(v *Variant) (value, low, high Value) {
 		s := v.summary(column)
 		return s.Median, s.Low, s.High
 	})
@@ -98,15 +104,14 @@ func (r *Results) FigureChart(column, title string) string {
 
 // CheckChart draws the share of the runs that failed a check, with its confidence interval.
 func (r *Results) CheckChart(check, title string) string {
-	return r.intervalChart(title, "% of the runs", func(v *Variant) (value, low, high Value) {
+	return intervalChart(title, "% of the runs", r.series(), func(v *Variant) (value, low, high Value) {
 		s := ShareOf(v.Checks[check].Runs, v.Runs)
 		return s.Percent, s.Low, s.High
 	})
 }
 
 // intervalChart draws a row for each series: a dot at its value, on a line for its interval.
-func (r *Results) intervalChart(title, unit string, of func(*Variant) (value, low, high Value)) string {
-	all := r.series()
+func intervalChart(title, unit string, all []series, of func(*Variant) (value, low, high Value)) string {
 	var values []Value
 	labelWidth := 0.0
 	for _, s := range all {

@@ -3,6 +3,7 @@ package study
 import (
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"strings"
 
@@ -77,7 +78,8 @@ func (s Summary) margin() string {
 	if s.High == never {
 		return "±∞"
 	}
-	return fmt.Sprintf("±%.0f%%", 100*float64(max(s.High-s.Median, s.Median-s.Low)/s.Median))
+	// Rounding up keeps a narrow interval from reading as none.
+	return fmt.Sprintf("±%.0f%%", math.Ceil(100*float64(max(s.High-s.Median, s.Median-s.Low)/s.Median)))
 }
 
 // Interval formats the confidence interval, such as "12.1 to 12.6". It returns "" if that is not

@@ -39,7 +39,8 @@ const (
 	// Garble [PPM] precedes a share of messages by a copy that no correct node would send: with an
 	// invalid field, of an unknown type or format version, or cut off.
 	Garble Kind = "garble"
-	// Slow [Node, Latency] delays everything to and from Node.
+	// Slow [Node, Latency] delays everything to and from Node in each direction, also the calls of
+	// clients.
 	Slow Kind = "slow"
 	// Retransmit [Node, PPM, Latency] delays a share of the messages between Node and its peers by
 	// Latency. On ordered links that is how packet loss appears above TCP.

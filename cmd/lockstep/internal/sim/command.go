@@ -82,6 +82,7 @@ can't be written; 65 a plan or a baseline can't be read.`,
 	}
 	f := c.Flags()
 	addSeedFlags(f, &s)
+	f.Lookup("from").Usage = "the first seed; the others follow it (default: random, and 1 in a study)"
 	input.Optional(f, "json")
 	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], profileUsage)
 	input.PathVar(f, &s.Dir, "out", defaultDir, "directory for the results")

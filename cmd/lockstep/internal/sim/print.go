@@ -181,6 +181,9 @@ const addedOperations = "a run adds its own, such as the final reads and writes"
 func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording, report *fleet.Report) {
 	out := s.resultOutput()
 	what := s.runLabel()
+	if s.Variant != "" {
+		what += fmt.Sprintf(", seed %d of %q", s.Seed, s.Variant)
+	}
 	for _, f := range sum.Failures {
 		printFailure(out, what, f, s.shrinkCommand(s.Seed))
 		printCaveats(out, report.Caveats)
