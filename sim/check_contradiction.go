@@ -35,7 +35,7 @@ const alarmNanos = 3_000_000_000
 func (c *contradictionChecker) endGuarantees() {
 	w := c.w
 	if w.checksOnlyClients() {
-		w.checks.noteFork()
+		w.checks.noteFork(0)
 		return
 	}
 	w.addCaveat("the usual checks ended early, since the faults may have lost acknowledged writes")

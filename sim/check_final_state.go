@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -52,21 +53,31 @@ func (c *safetyChecker) checkAckedWrites(l *process) {
 	}
 }
 
-// checkLastAckedWriteSurvives verifies that some node still has the last acknowledged write. It is
-// for a run with plan.ClientChecks that never settles. No read can show the loss there, for example
-// because the nodes have noticed it and refuse to serve.
-func (c *safetyChecker) checkLastAckedWriteSurvives() {
+// checkNoAckedEntryLost verifies that the cluster has not lost the last write that a client has
+// seen. It is for a run with plan.ClientChecks in which no read shows the loss, for example because
+// the nodes have noticed it and refuse to serve.
+func (c *safetyChecker) checkNoAckedEntryLost() {
+	if !c.forked {
+		c.lostAck = c.describeLostEntry(0)
+	}
+	if c.lostAck != "" {
+		c.w.recordFailure("acknowledged", "%s", c.lostAck)
+	}
+}
+
+// describeLostEntry describes how the entry with the last revision that a client has seen is lost,
+// or returns "". replaced is an index at which a node commits a second entry, or 0.
+func (c *safetyChecker) describeLostEntry(replaced uint64) string {
 	revision := uint64(0)
 	for i := range c.w.history.h.Operations {
 		if o := &c.w.history.h.Operations[i]; o.Outcome == history.Done && !o.Stale {
 			revision = max(revision, o.Revision)
 		}
 	}
-	last := c.model.Applied()
-	if revision == 0 || revision > c.model.Summaries[last].Revision {
-		return
+	index := c.model.Applied()
+	if revision == 0 || revision > c.model.Summaries[index].Revision {
+		return ""
 	}
-	index := last
 	for c.model.Summaries[index-1].Revision >= revision {
 		index--
 	}
@@ -76,10 +87,14 @@ func (c *safetyChecker) checkLastAckedWriteSurvives() {
 		inMemory := index < v.first || (v.at(index) != nil && v.at(index).id == id)
 		return p.durable.contains(index, id) || (inMemory && !p.lostPower)
 	}
-	if !slices.ContainsFunc(c.w.processes, hasEntry) {
-		c.w.failPromise("acknowledged", "a client has seen revision %d, and no node has its entry %d any more",
-			revision, index)
+	switch {
+	case replaced != 0 && replaced <= index:
+		return fmt.Sprintf("a client has seen revision %d of entry %d, and another entry %d was committed later",
+			revision, index, replaced)
+	case !slices.ContainsFunc(c.w.processes, hasEntry):
+		return fmt.Sprintf("a client has seen revision %d, and no node has its entry %d any more", revision, index)
 	}
+	return ""
 }
 
 // describeLostWrite describes how an acknowledged write is missing, or returns "".

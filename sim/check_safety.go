@@ -33,6 +33,8 @@ type safetyChecker struct {
 	// forked is set once the nodes have left the committed log above, which ends a run unless it
 	// has plan.ClientChecks. The reference model then says nothing about what clients may see.
 	forked bool
+	// lostAck describes the write that a client had seen, and that the fork has lost, or is "".
+	lostAck string
 }
 
 // logPosition identifies a log entry by its index and term.
@@ -286,7 +288,7 @@ func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, chang
 			continue // covered by a snapshot
 		}
 		if e == nil {
-			c.noteFork()
+			c.noteFork(0)
 			c.w.fail("committed", "n%d commits entry %d, which it does not hold", p.number, i)
 			return
 		}
@@ -294,11 +296,11 @@ func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, chang
 		case i == uint64(len(c.committed)):
 			c.recordCommit(p, i, e, changed)
 		case i > uint64(len(c.committed)):
-			c.noteFork()
+			c.noteFork(0)
 			c.w.fail("committed", "n%d commits entry %d, but no node has committed %d", p.number, i, len(c.committed))
 			return
 		case c.committed[i].id != e.id:
-			c.noteFork()
+			c.noteFork(i)
 			c.w.fail("committed", "n%d commits entry %d of term %d, but an entry of term %d was committed there",
 				p.number, i, e.id.term, c.committed[i].id.term)
 		}
@@ -306,9 +308,13 @@ func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, chang
 	v.commit = commit
 }
 
-// noteFork records that the cluster has more than one committed log.
-func (c *safetyChecker) noteFork() {
-	c.forked = c.w.checksOnlyClients()
+// noteFork records that the cluster has more than one committed log. replaced is an index at which
+// they differ, or 0 if none is known.
+func (c *safetyChecker) noteFork(replaced uint64) {
+	if c.forked || !c.w.checksOnlyClients() {
+		return
+	}
+	c.forked, c.lostAck = true, c.describeLostEntry(replaced)
 	c.w.leaveUndecided("the nodes replaced committed entries, so the reference model no longer applied")
 }
 

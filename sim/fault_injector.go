@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -95,10 +96,24 @@ func (f *faultInjector) pickTarget(t plan.Target) *process {
 			choice = append(choice, p)
 		}
 	}
+	// Two faults of one kind and time have the same random stream. Older plans keep their victims.
+	if f.w.plan.Defaults == plan.ProductionDefaults && t != plan.Leader {
+		choice = slices.DeleteFunc(choice, f.sharesVictim)
+	}
 	if len(choice) == 0 {
 		return nil
 	}
 	return choice[f.random().Below(len(choice))]
+}
+
+// sharesVictim reports whether p, which may be nil, has an active fault of the current one's kind.
+func (f *faultInjector) sharesVictim(p *process) bool {
+	for i := range f.undo {
+		if p != nil && f.victims[i] == p.number && f.w.plan.Faults[i].Do == f.w.plan.Faults[f.current].Do {
+			return true
+		}
+	}
+	return false
 }
 
 // begin injects the plan's fault i into process p, unless that is impossible at the moment, and
@@ -120,7 +135,14 @@ func (f *faultInjector) begin(i int, p *process) {
 	}
 	if !isDiskTrap(fault) {
 		f.injected[string(fault.Do)]++
-		f.w.meter.observeFault(fault, p, leader)
+		if undo != nil && fault.For == 0 && !fault.Stays {
+			f.addCaveat(i, "was healed at once, since it has no duration; set its field for")
+		} else {
+			f.w.meter.observeFault(fault, p, leader)
+		}
+	}
+	if fault.Node.Node() == 0 && f.sharesVictim(p) {
+		f.addCaveat(i, "hit the same node as another fault of its kind")
 	}
 	f.record(i, fault, p)
 	if fault.Stays {

@@ -1,5 +1,7 @@
 package sim
 
+import "github.com/lockstepdb/lockstep/sim/plan"
+
 // rollingRestart restarts the members one after another, as in an upgrade. Like an operator, it
 // waits only until the previous member reports that it is ready. A quorum must serve throughout,
 // which availabilityChecker verifies.
@@ -26,7 +28,9 @@ func (f *faultInjector) rollingRestart() (undo func()) {
 		}
 		if p := w.processes[next]; p.isReady() {
 			last, committed = p, w.checks.commitIndex()
-			p.beginShutdown(p.random.Between(0, 1_000_000_000))
+			down := p.random.Between(0, 1_000_000_000)
+			w.meter.observeFault(&plan.Fault{Do: plan.Stop, For: plan.Duration(down)}, p, w.leader())
+			p.beginShutdown(down)
 		}
 		next++
 	}

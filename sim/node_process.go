@@ -263,6 +263,9 @@ func (p *process) OnRole(r cluster.Role) {
 		p.w.meter.observeElection(p)
 		p.w.history.recordLeader(p.w.now, fmt.Sprintf("n%d", p.number))
 	}
+	if r.State != cluster.Leader {
+		p.w.meter.observeNotLeading(p)
+	}
 	if r.State == cluster.Candidate || r.State == cluster.PreCandidate {
 		p.w.faults.triggerOnCampaign(p)
 	}
@@ -278,8 +281,18 @@ func (p *process) crash(why string) {
 		p.interruptMaintenance()
 	}
 	p.cutPower()
-	p.halt()
 	p.lostPower = true
+	p.halt()
+}
+
+// isExitNoticed reports whether the other end of a connection learns that the process is down. That
+// is left to chance, to cover both cases. With plan.ProductionDefaults, whose figures must not mix
+// them, only a machine with power reports it.
+func (p *process) isExitNoticed(byChance bool) bool {
+	if p.w.plan.Defaults == plan.ProductionDefaults {
+		return !p.lostPower
+	}
+	return byChance
 }
 
 // cutPower replaces the disk's contents by what a power loss leaves.
@@ -319,6 +332,7 @@ func (p *process) halt() {
 	p.etcdServer = nil
 	p.refuseConnections()
 	p.w.observer.observeExit()
+	p.w.meter.observeNotLeading(p)
 }
 
 // closeStore closes the store as a process exit would. Unsynced writes stay in the page cache.

@@ -124,7 +124,7 @@ func onRequestArrival(w *World, ev *event) {
 // connection. A machine without power stays silent, and the attempt times out. If waited is set,
 // the request was already in the process's socket, and the client sees a broken connection.
 func (w *World) respondForDownNode(p *process, r *request, waited bool) {
-	silent := w.network.links[0][p.number].Below(2) == 0
+	silent := !p.isExitNoticed(w.network.links[0][p.number].Below(2) != 0)
 	switch {
 	case waited:
 		w.respond(p, r, answer{Answer: policy.LostAnswer()})
@@ -338,7 +338,7 @@ func (p *process) breakConnections() {
 		return
 	}
 	for _, q := range p.closeReplica() {
-		if r := q.Owner.(*request); r.call != nil && p.random.Below(2) == 0 {
+		if r := q.Owner.(*request); r.call != nil && p.isExitNoticed(p.random.Below(2) == 0) {
 			p.w.respond(p, r, answer{Answer: policy.LostAnswer()})
 		}
 	}

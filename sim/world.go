@@ -162,7 +162,7 @@ func Run(p *plan.Plan, o Options) Result {
 			w.history.h.Sort()
 			if w.checksOnlyClients() {
 				w.checkLinearizability()
-				w.checks.checkLastAckedWriteSurvives()
+				w.checks.checkNoAckedEntryLost()
 			}
 			if w.running != nil && w.failure == nil {
 				w.failure = &Failure{Kind: "panic", Message: fmt.Sprint("during an event of n", w.running.number), At: w.now}
@@ -341,7 +341,7 @@ func (w *World) finish() Result {
 		w.checkLinearizability()
 	}
 	if w.undecided != "" {
-		w.checks.checkLastAckedWriteSurvives()
+		w.checks.checkNoAckedEntryLost()
 	}
 	return w.buildResult()
 }

@@ -30,20 +30,25 @@ type Figures struct {
 	Syncs    int   `json:"syncs,omitempty"`
 	// Partial is set if the run ended before the phase with faults did, as a failure makes it.
 	Partial bool `json:"partial,omitempty"`
+	// Notes has a sentence for each way in which the ends of the measured time affect the figures.
+	Notes []string `json:"notes,omitempty"`
 }
 
 // meter measures a run. It only observes, so that it changes no trace.
 type meter struct {
-	w        *World
-	from     int64                     // the end of the warm-up
-	doneAt   map[*plan.Operation]int64 // when each operation that succeeded was answered
-	counts   Figures
-	failover failoverTimer
+	w             *World
+	from          int64                     // the end of the warm-up
+	doneAt        map[*plan.Operation]int64 // when each finished operation succeeded, or Never
+	firstLeaderAt int64                     // or Never
+	counts        Figures
+	failover      failoverTimer
 }
 
 func (m *meter) init(w *World) {
 	m.w, m.from = w, int64(w.plan.MeasuredFrom())
 	m.doneAt = make(map[*plan.Operation]int64, len(w.plan.Operations))
+	m.firstLeaderAt = Never
+	m.failover = failoverTimer{nodes: w.plan.Nodes, grace: 2 * w.electionTimeout()}
 }
 
 func (m *meter) isMeasuring() bool { return m.w.now >= m.from && !m.w.healed }
@@ -61,7 +66,14 @@ func (m *meter) observeSync() {
 	}
 }
 
+func (m *meter) observeNotLeading(p *process) {
+	if !m.w.healed {
+		m.failover.observeNotLeading(m.w.now, p.number)
+	}
+}
+
 func (m *meter) observeElection(leader *process) {
+	m.firstLeaderAt = min(m.firstLeaderAt, m.w.now)
 	if m.isMeasuring() {
 		m.counts.Elections++
 	}
@@ -78,28 +90,31 @@ func (m *meter) observeFault(f *plan.Fault, victim, leader *process) {
 		}
 		return p.number
 	}
-	m.failover.observeFault(m.w.now, f, number(victim), number(leader), m.w.plan.Nodes)
+	m.failover.observeFault(m.w.now, f, number(victim), number(leader))
 }
 
 // observeReturn is called when a call ends. The last page of an operation decides.
 func (m *meter) observeReturn(o *plan.Operation, outcome policy.Outcome) {
+	m.doneAt[o] = Never
 	if outcome == policy.Done {
 		m.doneAt[o] = m.w.now
-	} else {
-		delete(m.doneAt, o)
 	}
 }
 
 // figures returns what has been measured until now.
 func (m *meter) figures() Figures {
 	f, p := m.counts, m.w.plan
-	f.Failover, f.Partial = m.failover.Failover, !m.w.healed
 	until := min(int64(p.Safety), m.w.now)
+	failover, faultAt := m.failover.resultAt(until)
+	f.Failover, f.Partial = failover, !m.w.healed
+	waitedForHealing := false
 	var acknowledged, due []int64 // of writes
 	for i := range p.Operations {
 		o := &p.Operations[i]
 		at, latency := int64(o.At), int64(Never)
-		if done, ok := m.doneAt[o]; ok {
+		done, hasEnded := m.doneAt[o]
+		if hasEnded && done != Never {
+			waitedForHealing = waitedForHealing || (done > until && until-at > m.w.electionTimeout())
 			latency = done - at
 			if o.Do.IsWrite() {
 				acknowledged = append(acknowledged, min(done, until))
@@ -107,6 +122,7 @@ func (m *meter) figures() Figures {
 		}
 		switch {
 		case at < m.from || at >= until:
+		case f.Partial && !hasEnded: // it might still have been answered in time
 		case o.Do.IsRead():
 			f.Reads = append(f.Reads, latency)
 		case o.Do.IsWrite():
@@ -118,6 +134,21 @@ func (m *meter) figures() Figures {
 	if len(due) > 0 {
 		f.WriteGap = longestGap(acknowledged, slices.Min(due), slices.Max(due), until)
 	}
+	addNote := func(applies bool, text string) {
+		if applies {
+			f.Notes = append(f.Notes, text)
+		}
+	}
+	hasCalls := len(f.Reads)+len(f.Writes) > 0
+	addNote(f.Partial, "a run that ended during the faults was measured only until then")
+	addNote(m.from >= int64(p.Safety), "the warm-up leaves nothing to measure; lower warmup, or raise safety")
+	addNote(hasCalls && m.firstLeaderAt > m.from-1e9,
+		"the first leader came less than a second before the warm-up ended; raise warmup")
+	addNote(hasCalls && failover.Outcome != "" && faultAt < m.from,
+		"a fault hit the leader during the warm-up; its failover counts, but the calls of that time don't")
+	lastsToTheEnd := func(f plan.Fault) bool { return f.At+f.After+f.For >= p.Safety }
+	addNote(hasCalls && waitedForHealing && slices.ContainsFunc(p.Faults, lastsToTheEnd),
+		"some calls were answered only once the faults were healed, so latency and write gap are lower bounds")
 	return f
 }
 

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -96,15 +97,26 @@ func TestCallsOutlastAPowerLoss(t *testing.T) {
 	require.NotContains(t, r.Figures.Writes, int64(Never))
 }
 
+func TestNoCallWaitsForANodeThatHasStopped(t *testing.T) {
+	r := runText(t, "{defaults: production, workload: {rate: 100}, faults: [{at: 4s, for: 5s, do: rolling}]}")
+	require.Less(t, slices.Max(slices.Concat(r.Figures.Reads, r.Figures.Writes)), int64(500e6))
+}
+
 func TestFailover(t *testing.T) {
-	const isolate = "{at: 6s, for: 3s, do: isolate, node: leader}"
+	const (
+		isolate    = "{at: 6s, for: 3s, do: isolate, node: leader}"
+		shortPause = "{at: 3s, for: 10ms, do: pause, node: leader}, "
+	)
 	for faults, want := range map[string]FailoverOutcome{
-		isolate: NewLeader,
-		"{at: 3s, for: 100ms, do: pause, node: leader}, " + isolate:                 NewLeader,
+		isolate:              NewLeader,
+		shortPause + isolate: NewLeader,
 		"{at: 3s, for: 6s, do: drift, node: leader, ppm: 1000}, " + isolate:         NewLeader,
 		"{at: 3s, for: 6s, do: disk-slow, node: leader, latency: 100us}," + isolate: NewLeader,
+		"{at: 3s, for: 6s, do: no-descriptors, node: leader}," + isolate:            NewLeader,
+		isolate + ", {at: 6300ms, for: 1s, do: pause, node: leader}":                NewLeader,
 		"{at: 6s, for: 3s, do: isolate, node: follower}":                            "",
-		"{at: 6s, for: 100ms, do: pause, node: leader}":                             NoNewLeader,
+		"{at: 6s, do: isolate, node: leader}":                                       "",
+		shortPause:                                                                  LeaderStayed,
 		"{at: 200ms, for: 3s, do: crash, node: leader}":                             NoLeaderAtFault,
 	} {
 		f := runText(t, "defaults: production\noperations: []\nfaults: ["+faults+"]").Figures
@@ -114,6 +126,23 @@ func TestFailover(t *testing.T) {
 			require.Equal(t, 1, f.Elections)
 		}
 	}
+	f := runText(t, "operations: []\nfaults: ["+shortPause+"{at: 6s, for: 9s, do: rolling}]").Figures
+	require.Less(t, f.Failover.Nanoseconds, int64(100e6), "the leader hands over when its turn comes")
+	f = runText(t, "nodes: 1\nfaults: [{at: 4s, for: 1s, do: crash, node: leader}]").Figures
+	require.Equal(t, LeaderReelected, f.Failover.Outcome)
+}
+
+func TestTheEndsOfTheMeasuredTimeAreNoted(t *testing.T) {
+	for text, want := range map[string]string{
+		"warmup: 1s": "raise warmup",
+		"faults: [{at: 2500ms, for: 1s, do: crash, node: leader}]":              "during the warm-up",
+		"safety: 6s\nfaults: [{at: 4s, for: 2s, do: partition, groups: [[1]]}]": "lower bounds",
+	} {
+		notes := runText(t, "defaults: production\nworkload: {rate: 20}\n"+text).Figures.Notes
+		require.Len(t, notes, 1, text)
+		require.Contains(t, notes[0], want)
+	}
+	require.Contains(t, runText(t, "safety: 2s").Figures.Notes[0], "nothing to measure")
 }
 
 func TestLongestGap(t *testing.T) {

@@ -239,7 +239,7 @@ func (p *process) reportUnreachable(peer uint64) {
 // They may learn it late, even after the process has restarted.
 func (p *process) refuseConnections() {
 	for _, q := range p.w.processes {
-		if q != p && q.up && p.random.Below(2) == 0 && p.w.network.cut[p.number][q.number] == 0 {
+		if q != p && q.up && p.isExitNoticed(p.random.Below(2) == 0) && p.w.network.cut[p.number][q.number] == 0 {
 			q.after(p.w.network.latency(p.number, q.number), onConnectionRefused, p.id)
 		}
 	}

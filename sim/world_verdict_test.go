@@ -63,6 +63,31 @@ func TestWithTheClientsChecksAssertionsAreOffAndAPanicStillChecksTheHistory(t *t
 	require.True(t, invariant.Enabled())
 }
 
+func TestReplacingAnEntryThatAClientHasSeenIsHarm(t *testing.T) {
+	p, err := plan.Decode([]byte("{checks: clients, workload: {rate: 5}}"))
+	require.NoError(t, err)
+	for _, isSeen := range []bool{true, false} {
+		w, _ := runPlan(t, p)
+		index := w.checks.commitIndex() + 1
+		if isSeen {
+			index /= 2
+		}
+		w.checks.noteFork(index)
+		w.checks.checkNoAckedEntryLost()
+		require.Equal(t, isSeen, w.failure != nil)
+		require.NotEmpty(t, w.undecided)
+	}
+}
+
+const twoFollowers = "{at: 3s, for: 1s, do: slow, node: follower, latency: 1ms}, " +
+	"{at: 3s, for: 1s, do: slow, node: follower, latency: 1ms}"
+
+func TestTwoFaultsOfAKindHitTwoFollowers(t *testing.T) {
+	r := runText(t, "defaults: production\nfaults: ["+twoFollowers+"]")
+	require.Empty(t, r.Caveats)
+	require.Equal(t, 2, r.Faults["slow"])
+}
+
 func TestNoFaultIsWeakenedWithoutAWord(t *testing.T) {
 	const down = "{at: 3s, for: 2s, do: crash, node: 1}, "
 	for faults, want := range map[string]string{
@@ -71,6 +96,8 @@ func TestNoFaultIsWeakenedWithoutAWord(t *testing.T) {
 		"{at: 0s, for: 6s, do: isolate, node: follower}":                "no running node had its role",
 		"{at: 200ms, for: 1s, do: isolate, node: follower}":             "may have become the leader",
 		"{at: 200ms, for: 1s, do: isolate, node: leader}":               "found no leader",
+		"{at: 3s, do: isolate, node: 1}":                                "has no duration",
+		twoFollowers:                                                    "the same node as another",
 		"{at: 7s, do: crash, node: 1}":                                  "due after the phase with faults",
 		"{at: 5s, for: 2s, do: crash, node: 1}":                         "cut short",
 		"{at: 3s, when: hands-over, do: crash, node: itself}":           "its event did not occur",

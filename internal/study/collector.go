@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/csv"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -115,7 +116,7 @@ func (c *Collector) Add(variant int, r *fleet.Report) error {
 	}
 	v.reads.add(f.Reads)
 	v.writes.add(f.Writes)
-	for _, note := range append(v.notesOn(r), caveats...) {
+	for _, note := range slices.Concat(v.notesOn(r), f.Notes, caveats) {
 		v.Notes[note]++
 	}
 	return c.write(append(row, fleet.Hash(r.TraceHash), strings.Join(caveats, "; ")))
@@ -142,9 +143,10 @@ func (v *collected) notesOn(r *fleet.Report) (notes []string) {
 	}{
 		{!v.production, "the nodes have the simulator's test settings; for those of real nodes, add defaults: production"},
 		{r.Events == 0, "a run that crashed or hung has no figures"},
-		{f.Partial, "a run that ended during the faults was measured only until then"},
 		{f.Failover.Outcome == sim.NoLeaderAtFault, "there was no leader at the fault, so no failover could be timed"},
-		{f.Failover.Outcome == sim.NoNewLeader, "no other node became the leader; that failover counts as the slowest"},
+		{f.Failover.Outcome == sim.NoNewLeader, "no new leader was elected; that failover counts as the slowest"},
+		{f.Failover.Outcome == sim.LeaderStayed, "the leader stayed despite the fault, so its failover is never"},
+		{f.Failover.Outcome == sim.LeaderReelected, "the failover ended when the same node was elected again"},
 		{done(f) < len(f.Reads)+len(f.Writes), "some calls failed or got no answer; they count as the slowest"},
 		{isFew(f.Reads) || isFew(f.Writes), "with fewer than 100 reads or writes in a run, their p99 is the slowest call"},
 	} {

@@ -116,7 +116,7 @@ var figures = []figure{
 
 // FiguresOf returns the figures of one run, by their names in CSV and JSON.
 func FiguresOf(f *sim.Figures) map[string]any {
-	all := map[string]any{"failover_outcome": f.Failover.Outcome, "partial": f.Partial}
+	all := map[string]any{"failover_outcome": f.Failover.Outcome, "notes": append([]string{}, f.Notes...)}
 	for _, g := range figures {
 		all[g.column] = g.of(f)
 	}
@@ -130,8 +130,8 @@ func Describe(f *sim.Figures) (all []string) {
 			all = append(all, g.title+" "+v.withUnit("ms"))
 		}
 	}
-	if f.Failover.Outcome == sim.NoLeaderAtFault {
-		all = append(all, string(sim.NoLeaderAtFault))
+	if o := f.Failover.Outcome; o != "" && o != sim.NewLeader {
+		all = append(all, string(o))
 	}
 	return all
 }
@@ -151,7 +151,7 @@ func millis(nanos int64) Value {
 }
 
 func failover(f *sim.Figures) Value {
-	if o := f.Failover.Outcome; o != sim.NewLeader && o != sim.NoNewLeader {
+	if o := f.Failover.Outcome; o == "" || o == sim.NoLeaderAtFault {
 		return none
 	}
 	return millis(f.Failover.Nanoseconds)

@@ -117,7 +117,7 @@ func TestABaseline(t *testing.T) {
 	withBaseline(t).WriteTable(&table)
 	require.Regexp(t, `\nplain \(baseline\) +20 +10 ±50% +50 ±0% +99 ±0% +0\n`, table.String())
 	require.Regexp(t, `\nplain +20 +30 ±50% \(\+200%\) +50 ±0% \(~0%\) `, table.String())
-	require.Contains(t, table.String(), " in 18 runs")
+	require.Contains(t, table.String(), " over 18 runs")
 	require.Contains(t, table.String(), `"plain" has nodes: 3 in the baseline, and nodes: 5 here`)
 	require.NotContains(t, table.String(), "same traces")
 

@@ -54,10 +54,10 @@ func (v *Variant) summary(column string) Summary {
 	return Summary{Median: none, Low: none, High: none, Mean: none, Worst: none}
 }
 
-// basis returns a text such as "in 9 runs" if only some of the variant's runs have a figure.
+// basis returns a text such as "over 9 runs" if only some of the variant's runs have a figure.
 func (v *Variant) basis(column string) string {
 	if runs := v.Figures[column].Runs; runs > 0 && runs < v.Runs {
-		return "in " + human.Count(runs, "run")
+		return "over " + human.Count(runs, "run")
 	}
 	return ""
 }

@@ -60,7 +60,11 @@ func DecodeStudy(b []byte) (*Study, error) {
 		return nil, errEmpty
 	}
 	s := &Study{Seed: doc.Seed}
-	if len(doc.Variants) == 0 {
+	var list struct{ Variants []yaml.Node }
+	if err := root.Decode(&list); err != nil {
+		return nil, fmt.Errorf("plan: %w", err)
+	}
+	if len(list.Variants) == 0 {
 		v, err := mergeVariant(root)
 		s.Variants = []*Variant{v}
 		if line := lineOf(err, root); line > 0 {
@@ -68,13 +72,15 @@ func DecodeStudy(b []byte) (*Study, error) {
 		}
 		return s, err
 	}
-	var list struct{ Variants []yaml.Node }
-	if err := root.Decode(&list); err != nil {
-		return nil, fmt.Errorf("plan: %w", err)
-	}
+	runs := 0
 	for i := range list.Variants {
 		if err := s.addVariant(root, &list.Variants[i]); err != nil {
 			return nil, err
+		}
+		runs += s.Variants[i].Seeds
+		if runs > RunsMax {
+			return nil, fmt.Errorf("line %d: with this variant the study has more than %d runs; use fewer seeds",
+				list.Variants[i].Line, RunsMax)
 		}
 	}
 	return s, nil

@@ -96,7 +96,9 @@ func TestABadStudyGetsAnErrorWithItsLine(t *testing.T) {
 		many:                                          "line 66: more than 64 variants",
 		"faults:\n- {at: 1s, do: crash, node: 3}\nvariants: [{name: b, nodes: 1}]": "in line 3: line 2: plan: fault 1",
 
-		"nodes: 3\nseeds: 1000001":                          "line 2: plan: 1000001 seeds",
+		"nodes: 3\nseeds: 1000001": "line 2: plan: 1000001 seeds",
+		"variants:\n-":             "line 2: a variant needs a name",
+		"seeds: 600000\nvariants:\n- name: a\n- name: b":    "line 4: with this variant the study has more than",
 		"nodes: 3\nchecks: some":                            `line 2: plan: checks "some"`,
 		"nodes: 3\ndefaults: real":                          `line 2: plan: defaults "real"`,
 		"diverges: true\nchecks: clients":                   "line 2: plan: checks: clients and diverges",

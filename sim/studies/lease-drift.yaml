@@ -6,8 +6,8 @@ seeds: 200
 network: {latency_min: 100us, latency_max: 500us}
 disk: {sync_min: 200us, sync_max: 500us}
 node: {lease_reads: true}
-workload: {rate: 100, keys: 1, reads_at: deposed, writes_at: leader}
-warmup: 2s
+workload: {rate: 100, keys: 1, value_bytes: 0, reads_at: deposed, writes_at: leader}
+warmup: 2500ms
 safety: 5500ms
 variants:
   - name: 12.5% slow

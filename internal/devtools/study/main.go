@@ -30,11 +30,13 @@ const (
 type expectation struct {
 	check     string // the only check that may fail
 	must, may []string
+	// unstable allows undecided runs, in which no leader stays.
+	unstable bool
 }
 
 var expectations = map[string]expectation{
 	"failover":      {check: "liveness", must: []string{"12-24 ms"}},
-	"short-timeout": {},
+	"short-timeout": {unstable: true},
 	"reads":         {},
 	"lease-drift": {
 		check: "linearizability", must: []string{"70% slow", "80% slow"},
@@ -144,6 +146,9 @@ func (e expectation) verify(r *study.Results) error {
 		}
 		if v.Failed > allowed {
 			return fmt.Errorf("%d runs of the variant %q fail unexpectedly; see its page", v.Failed-allowed, v.Name)
+		}
+		if v.Undecided > 0 && !e.unstable {
+			return fmt.Errorf("%d runs of the variant %q are undecided; see its page", v.Undecided, v.Name)
 		}
 	}
 	return nil

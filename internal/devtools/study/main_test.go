@@ -26,6 +26,7 @@ func TestOnlyTheExpectedVariantsMayFail(t *testing.T) {
 	verify := func(variants ...*study.Variant) error { return e.verify(&study.Results{Variants: variants}) }
 	require.NoError(t, verify(failed("must", "liveness"), failed("may", "liveness"), &study.Variant{Name: "other"}))
 	require.ErrorContains(t, verify(&study.Variant{Name: "must"}), "should fail")
+	require.ErrorContains(t, verify(failed("must", "liveness"), &study.Variant{Undecided: 1}), "undecided")
 	require.ErrorContains(t, verify(failed("must", "state")), "unexpectedly")
 	require.ErrorContains(t, verify(failed("must", "liveness"), failed("other", "liveness")), "unexpectedly")
 }
