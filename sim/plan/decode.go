@@ -83,6 +83,12 @@ func DecodeStudy(b []byte) (*Study, error) {
 				list.Variants[i].Line, RunsMax)
 		}
 	}
+	s.shareWarmup()
+	for i, v := range s.Variants {
+		if err := v.merged.validateWorkload(); err != nil {
+			return nil, fmt.Errorf("the variant %q in line %d: %w", v.Name, list.Variants[i].Line, err)
+		}
+	}
 	return s, nil
 }
 
@@ -172,10 +178,8 @@ func mergeVariant(layers ...*yaml.Node) (*Variant, error) {
 	if err := f.Validate(); err != nil {
 		return nil, err
 	}
-	if f.Workload != nil {
-		if err := f.Workload.validate(&f.Plan); err != nil {
-			return nil, invalid("workload", "workload: %w", err)
-		}
+	if err := f.validateWorkload(); err != nil {
+		return nil, err
 	}
 	v := &Variant{merged: f, drawsOperations: isShort && f.Operations == nil && f.Workload == nil}
 	if f.Seeds != nil {
@@ -185,6 +189,16 @@ func mergeVariant(layers ...*yaml.Node) (*Variant, error) {
 		}
 	}
 	return v, nil
+}
+
+func (f *fields) validateWorkload() error {
+	if f.Workload == nil {
+		return nil
+	}
+	if err := f.Workload.validate(&f.Plan); err != nil {
+		return invalid("workload", "workload: %w", err)
+	}
+	return nil
 }
 
 func (f *fields) decode(layers []*yaml.Node) error {

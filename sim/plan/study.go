@@ -36,6 +36,22 @@ func (s *Study) Find(name string) *Variant {
 	return nil
 }
 
+// shareWarmup gives the longest default warm-up to all variants that state none. Variants with
+// different election timeouts then get the same calls, and measure the same ones.
+func (s *Study) shareWarmup() {
+	longest := Duration(0)
+	for _, v := range s.Variants {
+		if v.merged.Warmup == nil {
+			longest = max(longest, v.merged.MeasuredFrom())
+		}
+	}
+	for _, v := range s.Variants {
+		if v.merged.Warmup == nil {
+			v.merged.Warmup = &longest
+		}
+	}
+}
+
 // Variant is a study's plan with some fields replaced.
 type Variant struct {
 	Name string

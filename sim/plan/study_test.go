@@ -18,7 +18,7 @@ faults:
   - {at: 4s, jitter: 1s, for: 2s, do: crash, node: leader}
 variants:
   - {name: same}
-  - {name: fast, node: {tick: 5ms}, warmup: 3s, seeds: 7}
+  - {name: fast, node: {tick: 5ms}, seeds: 7}
   - {name: longer, nodes: 3, faults: [{at: 20s, do: crash, node: 1}]}
   - {name: reads, workload: {read_percent: 100, reads_at: follower}}
 `
@@ -97,7 +97,9 @@ func TestABadStudyGetsAnErrorWithItsLine(t *testing.T) {
 		"faults:\n- {at: 1s, do: crash, node: 3}\nvariants: [{name: b, nodes: 1}]": "in line 3: line 2: plan: fault 1",
 
 		"nodes: 3\nseeds: 1000001": "line 2: plan: 1000001 seeds",
-		"variants:\n-":             "line 2: a variant needs a name",
+		"workload: {rate: 1}\nvariants:\n- {name: a, safety: 4s}\n- {name: b, node: {tick: 100ms}}": `"a" in line 3`,
+
+		"variants:\n-": "line 2: a variant needs a name",
 		"seeds: 600000\nvariants:\n- name: a\n- name: b":    "line 4: with this variant the study has more than",
 		"nodes: 3\nchecks: some":                            `line 2: plan: checks "some"`,
 		"nodes: 3\ndefaults: real":                          `line 2: plan: defaults "real"`,
