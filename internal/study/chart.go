@@ -22,7 +22,7 @@ const (
 	rowHeight   = 20
 	curveHeight = 190
 	letterWidth = 6.6 // on average
-	// colours is how many curves a chart can tell apart.
+	// colours is the number of distinct colours for curves.
 	colours = 8
 )
 

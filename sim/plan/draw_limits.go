@@ -24,7 +24,7 @@ func (d *generator) drawIdle() bool {
 	}
 	operations := slices.DeleteFunc(p.Operations, func(o Operation) bool {
 		// A client that repeats a request key after its lifetime has no guarantee.
-		return o.Keyed || o.Node != 0 || o.Target != "" || !o.Do.IsRead() && !o.Do.IsWrite()
+		return o.Keyed || o.Node != 0 || o.Target != "" || (!o.Do.IsRead() && !o.Do.IsWrite())
 	})
 	idle := Idle{At: minute, For: pick(s, 3, 11, 11, 16, 16, 16, Duration(60)) * minute}
 	if idle.For < 60*minute {
