@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/harness/gotest"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -165,6 +166,20 @@ func TestSimTest(t *testing.T) {
 		for name, test := range tests {
 			assert.Equal(t, name == "TestMissingServer", test.Cause.Constant, name)
 		}
+	})
+
+	t.Run("a hang is shrunk with a shorter timeout", func(t *testing.T) {
+		file := filepath.Join(t.TempDir(), "timeouts")
+		prefix := "TIMEOUTS=" + quote.Word(file) + " "
+		const search = "lockstep sim test ./causes --run Heartbeats --from 1 --seeds 1000 --match 'out after 10m0s'"
+		cause := m.results(t, 1, prefix+search)["TestHangWithHeartbeats"].Cause
+		require.NotNil(t, cause)
+		assert.Regexp(t, `^\[hang_test.go:2[34]]$`, delayedAt(cause))
+		timeouts, err := os.ReadFile(file)
+		require.NoError(t, err)
+		assert.Equal(t, []string{"10m0s", "1s", "10m0s", "4s", "10m0s"}, slices.Compact(strings.Fields(string(timeouts))),
+			"the real timeout refutes the result of 1s, and confirms that of 4s")
+		assert.Equal(t, cause.Hash, m.results(t, 1, prefix+cause.Replay)["TestHangWithHeartbeats"].Hash)
 	})
 
 	t.Run("each way to fail", func(t *testing.T) {

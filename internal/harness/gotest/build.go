@@ -106,6 +106,18 @@ func Build(ctx context.Context, dir string, args []string, errs io.Writer) ([]*B
 	return binaries, err
 }
 
+// withTimeout returns a copy of b that runs with another -timeout.
+func (b *Binary) withTimeout(timeout time.Duration) *Binary {
+	other := *b
+	other.args = slices.Clone(b.args)
+	for i, arg := range other.args {
+		if strings.HasPrefix(arg, "-test.timeout=") {
+			other.args[i] = "-test.timeout=" + timeout.String()
+		}
+	}
+	return &other
+}
+
 // readBinary reads what recordScript has saved.
 func readBinary(saved string) (*Binary, error) {
 	b := &Binary{path: filepath.Join(saved, "sim.test"), cpuMax: runCPUMax}

@@ -50,7 +50,8 @@ func (s *Search) findCause(ctx context.Context, t *Test) *Cause {
 	plan, original := t.plan, t.Run
 	cost := original.cpu / 2 // The seed ran twice.
 	shrinks := s.Reduction == nil || !s.Reduction.IsExact()
-	if shrinks && cost > shrinkCPUMax/2 {
+	timeout := original.failure.timeout
+	if shrinks && timeout == 0 && cost > shrinkCPUMax/2 {
 		return nil
 	}
 	trialCPUMax := time.Second/2 + 3*cost // With shorter steps, a busy loop takes more.
@@ -70,6 +71,15 @@ func (s *Search) findCause(ctx context.Context, t *Test) *Cause {
 	shrinker.run = func(reduction Reduction) (Run, bool) {
 		s.Shrinking(t, shrinker.delays)
 		return run(reduction, trialCPUMax)
+	}
+	if shrinks && timeout > 0 {
+		shrinker.shrinkHang(timeout, func(reduction Reduction, short time.Duration) (Run, bool) {
+			s.Shrinking(t, shrinker.delays)
+			plan.Reduction = reduction
+			r, err := t.binary.withTimeout(short).run(ctx, "-test.run="+t.Pattern, plan, firstGOGC, trialCPUMax)
+			// Match is not checked, since it may contain the real timeout.
+			return r, err == nil && slices.ContainsFunc(r.failures, original.failure.resembles)
+		})
 	}
 	isComplete := !shrinks || shrinker.shrink()
 

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 )
 
 const (
@@ -22,7 +23,8 @@ const (
 type failure struct {
 	place   string // FILE:LINE, or "" if it has none
 	message string
-	offset  int // in the run's output
+	offset  int           // in the run's output
+	timeout time.Duration // the value of -timeout if it has expired, or else 0
 }
 
 func (f failure) String() string { return strings.TrimPrefix(f.place+": "+f.message, ": ") }
@@ -54,13 +56,17 @@ func (f failure) resembles(other failure) bool {
 // passed or was ended.
 func (b *Binary) findFailures(output string, exitedWithError bool) (failures []failure) {
 	for _, at := range failureReport.FindAllStringSubmatchIndex(output, failuresMax) {
-		failures = append(failures, failure{path.Base(output[at[2]:at[3]]), summarize(output[at[4]:at[5]]), at[0]})
+		place, message := path.Base(output[at[2]:at[3]]), summarize(output[at[4]:at[5]])
+		failures = append(failures, failure{place: place, message: message, offset: at[0]})
 	}
 	if !exitedWithError {
 		return failures
 	}
 	for _, at := range crashLine.FindAllStringIndex(output, failuresMax) {
 		f := failure{message: output[at[0]:at[1]], offset: at[0]}
+		if duration, ok := strings.CutPrefix(f.message, "panic: test timed out after "); ok {
+			f.timeout, _ = time.ParseDuration(duration) // 0 if a test's own panic has other text
+		}
 		stacks := output[at[1]:min(at[1]+searchedBytesMax, len(output))]
 		for line := range strings.Lines(stacks) {
 			if frame := stackLine.FindStringSubmatch(line); frame != nil && b.ownName(frame[1]) != "" {

@@ -95,6 +95,28 @@ func (s *shrinker) shrink() bool {
 	return s.kept.IsExact()
 }
 
+// shrinkHang prepares shrink for a run that fails at Go's timeout. If timers keep firing, each run
+// that hangs simulates that entire time, and the budget allows only a few. So it shrinks with
+// shorter timeouts, which runUntil applies. A short timeout can also cut a healthy test, so the
+// result is only a guess, and is kept only if it fails with the real timeout too.
+func (s *shrinker) shrinkHang(timeout time.Duration, runUntil func(Reduction, time.Duration) (Run, bool)) {
+	const growth = 4
+	for short := time.Second; short <= timeout/growth; short *= growth {
+		guess := *s
+		guess.run = func(r Reduction) (Run, bool) { return runUntil(r, short) }
+		if !guess.try(func(*Reduction) {}) {
+			continue // The test has not reached the place of the hang yet.
+		}
+		guess.shrink()
+		r, fails := s.run(guess.kept) // even without budget, or the guess would be wasted
+		s.spend(r)
+		if fails {
+			s.kept, s.delays = guess.kept, r.delays
+			return
+		}
+	}
+}
+
 // speedUp tries a milder machine. That comes first, or else the delays that cause a race might be
 // left out because a stall fails the same line.
 func (s *shrinker) speedUp() {

@@ -79,6 +79,36 @@ func TestShrinkingStopsAtItsBudget(t *testing.T) {
 	assert.True(t, fails)
 }
 
+func TestAShortTimeoutThatCutsAHealthyRunIsNoHang(t *testing.T) {
+	const timeout = 10 * time.Minute
+	keys := randomKeys(rand.New(rand.NewPCG(1, 0)), 1000)
+	needed := keys[300]
+	hangs := func(happened []uint64, _ Reduction) bool { return slices.Contains(happened, needed) }
+	for healthy, wantFound := range map[time.Duration]bool{0: true, 10 * time.Second: true, 5 * time.Minute: false} {
+		s := modelShrinker(keys, hangs)
+		before, run, fullHangs := s.kept, s.run, 0
+		s.run = func(reduction Reduction) (Run, bool) {
+			r, fails := run(reduction)
+			if fails {
+				fullHangs++
+			}
+			return r, fails
+		}
+		s.shrinkHang(timeout, func(reduction Reduction, short time.Duration) (Run, bool) {
+			r, fails := run(reduction)
+			return r, fails || short < healthy
+		})
+		if wantFound {
+			assert.Equal(t, 1, fullHangs, healthy)
+			assert.Equal(t, []keyRange{{needed, needed}}, s.kept.keys, healthy)
+		} else {
+			assert.Equal(t, before, s.kept, healthy)
+		}
+		assert.True(t, s.shrink(), healthy)
+		assert.Equal(t, []keyRange{{needed, needed}}, s.kept.keys, healthy)
+	}
+}
+
 func TestOnlyZeroDiffersFromOtherNumbers(t *testing.T) {
 	for pair, want := range map[[2]string]bool{
 		{"got 997, want 1000", "got 999, want 1000"}:          true,
