@@ -2,6 +2,7 @@ package sim
 
 import (
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/wire"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3/raftpb"
@@ -109,4 +110,30 @@ func (p *process) checkCallReadable(from *process, c *peering.Call) bool {
 			p.number, p.release.version, from.number, c.Command.BatchVersion())
 	}
 	return false
+}
+
+// checkReplyReadable verifies that the reply to a request of version 1 has no optional parts if the
+// forwarding process runs the first release, which closes the connection for them. A process that
+// was downgraded too late is exempt, because the leader may have switched.
+func (c *forwardConn) checkReplyReadable(id uint64, payload []byte) {
+	p, h := c.from, c.requests[id]
+	if p.release.version > 1 || p.isOutdated() || h == nil || h.admitted == nil {
+		return
+	}
+	// A simulated older release also forwards requests that a real one does not know.
+	q := h.admitted
+	if q.command.BatchVersion() > 1 || (q.change != nil && q.change.Kind > cluster.Remove) {
+		return
+	}
+	// Today's decoder would accept the parts, so this reads the fields of the first release.
+	r := wire.Read(payload)
+	_, _, _, _, _ = r.Number(), r.Byte(), r.Byte(), r.Number(), r.Number() // id to index
+	_, _ = r.Byte(), r.Byte()                                              // status and flags
+	for range 5 {
+		r.Number() // the rest of the result
+	}
+	if r.End() != nil {
+		c.to.w.fail("release", "n%d knows format version 1, and n%d sends it a reply with parts of a later version",
+			p.number, c.to.number)
+	}
 }

@@ -124,7 +124,7 @@ func (p *process) openForwardConn(q *process) {
 	if !p.canForwardTo(q) || !p.connect(q) {
 		return
 	}
-	l.calls.Connect(peering.Features{Traces: true, Cancellations: !q.runsOlderRelease()})
+	l.calls.Connect(l.features)
 	l.forward = &forwardConn{
 		from: p, to: q, fromID: p.id, toIncarnation: q.incarnation, answers: peering.NewAnswerQueue(q.knobs()),
 		packetBytes: q.knobs().ForwardPacketBytes.Or(peering.PacketBytesTarget),
@@ -213,6 +213,13 @@ func onCallsArrival(w *World, ev *event) {
 	calls, canceled, err := peering.DecodeCalls(c.fromID, packet)
 	if err != nil {
 		w.fail("codec", "a request that n%d forwards does not decode: %v", c.from.number, err)
+		return
+	}
+	if len(canceled) > 0 && c.to.runsOlderRelease() {
+		// No restart excuses this, because a connection ends with the incarnation that accepted it.
+		w.fail("release", "n%d sends a cancellation to n%d, whose release closes the connection for it",
+			c.from.number, c.to.number)
+		c.close()
 		return
 	}
 	for i := range calls {
@@ -307,6 +314,7 @@ func onRepliesArrival(w *World, ev *event) {
 			w.fail("bounds", "n%d adds a reply to a packet that has reached %d bytes", c.to.number, c.packetBytes)
 		}
 		replies = append(replies, reply)
+		c.checkReplyReadable(reply.ID, payload)
 		c.checkReply(&replies[len(replies)-1])
 	}
 	c.from.takeReplies(c.from.links[c.to.number-1].calls.Settle(replies)...)

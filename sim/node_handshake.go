@@ -25,6 +25,8 @@ type link struct {
 	connected   bool
 	accepted    *peering.Hello // the peer's, from the last handshake that it began; nil if refused
 	warns       bool           // by then, the peer had heard of more than this process has
+	// features is what the peer announced in the last handshake that this process began.
+	features peering.Features
 
 	calls   peering.ForwardQueue
 	forward *forwardConn // nil while there is no connection for forwarded requests
@@ -124,8 +126,10 @@ func (p *process) connect(q *process) bool {
 	}
 	own, greeting := peering.Greet(p, q.id)
 	answer, accepted := q.answerHandshake(greeting)
-	_, err := peering.Conclude(p, &own, answer)
+	theirs, err := peering.Conclude(p, &own, answer)
 	l.incarnation, l.connected = q.incarnation, err == nil
+	// Every simulated release accepts traces.
+	l.features = peering.Features{Traces: true, Cancellations: theirs.AcceptsCancellations()}
 	if err == nil {
 		q.links[p.number-1].accepted = accepted
 		return true

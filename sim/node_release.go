@@ -64,7 +64,7 @@ func (p *process) limitToRelease(h *peering.Hello) {
 		return
 	}
 	h.Commands.Newest, h.MemoryBytes, h.AcceptsLogins = p.release.version, 0, false
-	h.TargetState = peering.TargetUnknown
+	h.Frames.Newest, h.TargetState = 1, peering.TargetUnknown
 	if p.release.version == 1 {
 		h.HTTP, h.GRPC = "", ""
 	}
