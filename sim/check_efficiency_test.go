@@ -1,11 +1,13 @@
 package sim
 
 import (
+	"os"
 	"slices"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/lockstepdb/lockstep/sim/trace"
 	"github.com/stretchr/testify/require"
 )
 
@@ -50,4 +52,30 @@ func TestAFollowerWithASlowDiskReadsPromptly(t *testing.T) {
 		t.Logf("%s: %v; healthy: %v", name, slowest, healthy)
 		require.LessOrEqual(t, slowest, 2*healthy+10*milli, name)
 	}
+}
+
+// The saved plan must still need the allowance for reordered rejections: if checkAppendResponse
+// counted every rejection of a lower index as a step of a probe, the run would fail.
+func TestReorderedRejectionsAreNoStepsOfAProbe(t *testing.T) {
+	b, err := os.ReadFile("testdata/regressions/reordered-rejections.yaml")
+	require.NoError(t, err)
+	p, err := plan.Decode(b)
+	require.NoError(t, err)
+	var lowest, steps uint64
+	exceeded := false
+	r := Run(p, Options{Events: func(e *trace.Event) {
+		if e.Kind != trace.Receive || e.What != "MsgAppResp" || e.Node != 1 || e.Peer != 3 {
+			return
+		}
+		switch term, index := e.Numbers[0], e.Numbers[1]; {
+		case e.Text != "(rejected)":
+			lowest, steps = 0, 0
+		case lowest == 0 || index < lowest:
+			lowest, steps = index, steps+1
+			// Neither of the two logs has more terms than the current term's number.
+			exceeded = exceeded || steps > stepsBackMax+2*term
+		}
+	}})
+	require.Nil(t, r.Failure)
+	require.True(t, exceeded, "the plan no longer reorders enough rejections; adjust its times")
 }

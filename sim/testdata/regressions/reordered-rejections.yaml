@@ -1,101 +1,51 @@
-# The rejections of one burst of appends arrive out of order. They are no steps of a probe.
-version: 1
-seed: 12975
-profile: etcd
-nodes: 3
-safety: 7.812813s
-liveness: 30s
-node:
-  tick: 100ms
-  election_ticks: 10
-  heartbeat_ticks: 1
-  request_ticks: 20
-  entry_commands: 3
-  snapshot_entries: 5
-  tail_entries: 4
-  segment_bytes: 1024
-  lease_reads: true
-  history_bytes: 2000
-  avoid_slow_nodes: true
-  request_keys: 3
-  founding_version: 4
-  history_spare_bytes: 1073741824
-  memory_bytes: 1073741824
-  knobs:
-    lease_end_keys: 1
-    snapshot_chunk_bytes: 376
-    step_events: 2
-    forward_bytes: 216
-    hub_step_changes: 1
-    etcd_stream_bytes: 34
-    frame_bytes: 4
-network:
-  latency_min: 500us
-  latency_max: 1ms
-  duplicate_ppm: 20000
-  reorder_ppm: 100000
-  reorder_max: 50ms
-disk:
-  sync_min: 100us
-  sync_max: 2ms
-clients:
-  count: 3
-  pipeline: 4
-  sessions: true
-  attempt: 2s
-  deadline: 2s
-  controllers: 4
-  etcd_watchers: 2
-  etcd_sessions: 3
-etcd:
-  reads: true
-  txns: true
-  leases: true
-  locks: true
-  pause: 1s
-  refusal_ppm: 75000
+# Each append of a burst overtakes the one before it, so the follower rejects ever lower indexes.
+# These rejections are no steps of a probe. The round trip is longer than the burst, so that all of
+# them reach the leader before the follower has accepted an append.
+seed: 1
+safety: 5s
+network: {latency_min: 100ms, latency_max: 100ms, ordered: false}
+disk: {sync_min: 100us, sync_max: 100us}
+clients: {count: 1, pipeline: 20, sessions: false}
 faults:
-  - {at: 0s, for: 6.187s, do: cancel, ppm: 125000}
-  - {at: 2.1s, for: 2.972567s, do: disk-slow, node: "3", latency: 2.8864s}
-  - {at: 5.6s, for: 1.951968s, do: deaf, node: "2"}
+  - {at: 3999ms, for: 2ms, do: slow, node: "3", latency: 80ms}
+  - {at: 4001ms, for: 2ms, do: slow, node: "3", latency: 76ms}
+  - {at: 4003ms, for: 2ms, do: slow, node: "3", latency: 72ms}
+  - {at: 4005ms, for: 2ms, do: slow, node: "3", latency: 68ms}
+  - {at: 4007ms, for: 2ms, do: slow, node: "3", latency: 64ms}
+  - {at: 4009ms, for: 2ms, do: slow, node: "3", latency: 60ms}
+  - {at: 4011ms, for: 2ms, do: slow, node: "3", latency: 56ms}
+  - {at: 4013ms, for: 2ms, do: slow, node: "3", latency: 52ms}
+  - {at: 4015ms, for: 2ms, do: slow, node: "3", latency: 48ms}
+  - {at: 4017ms, for: 2ms, do: slow, node: "3", latency: 44ms}
+  - {at: 4019ms, for: 2ms, do: slow, node: "3", latency: 40ms}
+  - {at: 4021ms, for: 2ms, do: slow, node: "3", latency: 36ms}
+  - {at: 4023ms, for: 2ms, do: slow, node: "3", latency: 32ms}
+  - {at: 4025ms, for: 2ms, do: slow, node: "3", latency: 28ms}
+  - {at: 4027ms, for: 2ms, do: slow, node: "3", latency: 24ms}
+  - {at: 4029ms, for: 2ms, do: slow, node: "3", latency: 20ms}
+  - {at: 4031ms, for: 2ms, do: slow, node: "3", latency: 16ms}
+  - {at: 4033ms, for: 2ms, do: slow, node: "3", latency: 12ms}
+  - {at: 4035ms, for: 2ms, do: slow, node: "3", latency: 8ms}
+  - {at: 4037ms, for: 2ms, do: slow, node: "3", latency: 4ms}
 operations:
-  - {at: 400ms, client: 1, do: backup, node: 2, number: 1}
-  - {at: 400ms, client: 1, do: backup, node: 2, number: 2}
-  - {at: 400ms, client: 1, do: backup, node: 2, number: 3}
-  - {at: 400ms, client: 1, do: backup, node: 2, number: 4}
-  - {at: 2s, client: 3, do: put, key: k1, number: 5}
-  - {at: 2.197s, client: 1, do: put, key: k1, number: 6}
-  - {at: 2.24s, client: 2, do: put, key: k1, number: 7}
-  - {at: 2.258s, client: 1, do: put, key: k1, number: 8}
-  - {at: 2.28s, client: 1, do: put, key: k1, number: 9}
-  - {at: 2.29s, client: 3, do: put, key: k1, number: 10}
-  - {at: 2.3s, client: 2, do: put, key: k1, number: 11}
-  - {at: 2.3s, client: 3, do: put, key: k1, number: 12}
-  - {at: 2.3s, client: 1, do: put, key: k3, number: 13}
-  - {at: 2.32s, client: 2, do: put, key: k1, number: 14}
-  - {at: 2.4s, client: 3, do: put, key: k1, number: 15}
-  - {at: 2.48s, client: 2, do: put-if-absent, key: k1, number: 16}
-  - {at: 2.5s, client: 2, do: put, key: k1, number: 17}
-  - {at: 2.5s, client: 3, do: get, key: k1, number: 18}
-  - {at: 2.57s, client: 2, do: put, key: k1, number: 19}
-  - {at: 2.58s, client: 2, do: put, key: k1, number: 20}
-  - {at: 2.6s, client: 2, do: put, key: k1, number: 21}
-  - {at: 2.6s, client: 2, do: put, key: k1, number: 22}
-  - {at: 2.7s, client: 3, do: get, key: k1, number: 23}
-  - {at: 2.7s, client: 3, do: put, key: k1, number: 24}
-  - {at: 2.74s, client: 1, do: put, key: k1, number: 25}
-  - {at: 2.849s, client: 2, do: put, key: k1, number: 26}
-  - {at: 2.84933s, client: 3, do: put, key: k4, number: 27}
-  - {at: 2.85s, client: 1, do: put, key: k1, number: 28}
-  - {at: 2.92s, client: 1, do: put, key: k1, number: 29}
-  - {at: 2.921s, client: 3, do: put, key: k1, number: 30}
-  - {at: 2.963s, client: 2, do: put, key: k1, number: 31}
-  - {at: 2.963s, client: 3, do: put, key: k1, number: 32}
-  - {at: 3s, client: 1, do: put, key: k1, number: 33}
-  - {at: 3.3s, client: 1, do: put, key: k1, number: 34}
-  - {at: 3.313s, client: 1, do: put, key: k1, number: 35}
-  - {at: 3.32s, client: 2, do: put, key: k1, number: 36}
-  - {at: 3.36s, client: 2, do: put, key: k1, number: 37}
-  - {at: 3.46s, client: 3, do: put, key: k1, number: 38}
-  - {at: 3.586s, client: 2, do: put, key: k1, number: 39}
-  - {at: 3.618s, client: 1, do: put, key: k1, number: 40}
+  - {at: 2s, client: 1, do: transfer, node: 1, number: 1}
+  - {at: 3900ms, client: 1, do: put, key: k, target: leader, number: 2}
+  - {at: 3902ms, client: 1, do: put, key: k, target: leader, number: 3}
+  - {at: 3904ms, client: 1, do: put, key: k, target: leader, number: 4}
+  - {at: 3906ms, client: 1, do: put, key: k, target: leader, number: 5}
+  - {at: 3908ms, client: 1, do: put, key: k, target: leader, number: 6}
+  - {at: 3910ms, client: 1, do: put, key: k, target: leader, number: 7}
+  - {at: 3912ms, client: 1, do: put, key: k, target: leader, number: 8}
+  - {at: 3914ms, client: 1, do: put, key: k, target: leader, number: 9}
+  - {at: 3916ms, client: 1, do: put, key: k, target: leader, number: 10}
+  - {at: 3918ms, client: 1, do: put, key: k, target: leader, number: 11}
+  - {at: 3920ms, client: 1, do: put, key: k, target: leader, number: 12}
+  - {at: 3922ms, client: 1, do: put, key: k, target: leader, number: 13}
+  - {at: 3924ms, client: 1, do: put, key: k, target: leader, number: 14}
+  - {at: 3926ms, client: 1, do: put, key: k, target: leader, number: 15}
+  - {at: 3928ms, client: 1, do: put, key: k, target: leader, number: 16}
+  - {at: 3930ms, client: 1, do: put, key: k, target: leader, number: 17}
+  - {at: 3932ms, client: 1, do: put, key: k, target: leader, number: 18}
+  - {at: 3934ms, client: 1, do: put, key: k, target: leader, number: 19}
+  - {at: 3936ms, client: 1, do: put, key: k, target: leader, number: 20}
+  - {at: 3938ms, client: 1, do: put, key: k, target: leader, number: 21}
