@@ -26,6 +26,9 @@ import (
 //  8. Call it from cluster/client and cmd/lockstep/internal/kv.
 //  9. Extend sim/internal/model and sim/client_command_grammar.go, and plant a bug in sim/bugs. If
 //     client histories record it, extend linearizability/history and the models of both checkers.
+//     Name its kind in sim/node_trace_text.go, and raise unknownKind in
+//     sim/client_command_invalid.go. Simulated clients repeat it only in a session or with a
+//     request key, unless you add it to repeatableKinds in sim/client_rpc.go.
 
 // CommandKind identifies what a command does. The numbers match kvpb.CommandKind and never change.
 type CommandKind uint8

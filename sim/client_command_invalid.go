@@ -26,8 +26,13 @@ func (g *grammar) invalidRequest() *rpc {
 	c := g.invalidCommand(key)
 	k := newWrite(&c, nil)
 	k.op.Sessionless = true // or the retry policy would correct the session's fields
+	// No node applies a command of no known kind, so it is safe to repeat.
+	k.op.Repeatable = k.op.Repeatable || c.Kind == 0 || c.Kind == unknownKind
 	return k
 }
+
+// unknownKind is the first number that is no kind of command.
+const unknownKind = kv.SetMemory + 1
 
 func (g *grammar) invalidRange(key []byte) *kv.Range {
 	return new(oneOf(g, kv.Range{}, kv.Range{End: key}, kv.Range{Key: tooLong}, kv.Range{Key: key, End: tooLong},
@@ -64,7 +69,7 @@ func (g *grammar) invalidCommand(key []byte) kv.Command {
 	nonce, limits, txn := [kv.NonceBytes]byte{1}, new(kv.DefaultLimits()), &kv.Txn{}
 	return oneOf(g, []kv.Command{
 		{},
-		{Kind: kv.SetMemory + 1},
+		{Kind: unknownKind},
 		{Kind: kv.Put},
 		{Kind: kv.Put, Key: tooLong[:plan.KeyBytesMax+1]},
 		{Kind: kv.Delete, Key: tooLong},

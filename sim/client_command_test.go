@@ -41,6 +41,27 @@ func TestGrammarAgreesWithValidation(t *testing.T) {
 	}
 }
 
+// A command that nothing deduplicates is repeated only if its kind is known to be harmless. The
+// loop includes the kinds that don't exist yet.
+func TestOnlyHarmlessKindsAreRepeated(t *testing.T) {
+	var repeated []string
+	for number := range 256 {
+		kind := kv.CommandKind(number)
+		op := newWrite(&kv.Command{Kind: kind}, nil).op
+		require.Equal(t, op.Repeatable, op.Sessionless, "kind %d", kind)
+		if op.Repeatable {
+			repeated = append(repeated, commandName(kind))
+		}
+		require.True(t, newWrite(&kv.Command{Kind: kind, Session: 1}, nil).op.Repeatable)
+		require.True(t, newWrite(&kv.Command{Kind: kind, RequestKey: []byte("r")}, nil).op.Repeatable)
+	}
+	require.Equal(t, []string{
+		"open-session", "close-session", "compact", "upgrade", "set-limits", "grant-lease", "keep-alive",
+		"revoke-lease", "set-memory",
+	}, repeated)
+	require.Len(t, commandNames, int(unknownKind), "a new kind needs a name, and unknownKind must follow it")
+}
+
 // The command client detects each kind of wrong answer.
 func TestCommandClientChecksItsAnswers(t *testing.T) {
 	c := commandClientWith(t, plan.Commands{})

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/lockstepdb/lockstep/cluster"
@@ -273,13 +274,19 @@ func (c *rpcClient) returnEvent(operation uint64, outcome policy.Outcome, reason
 	return e
 }
 
-// newWrite returns the RPC for a command. A put, delete or transaction uses the client's session,
-// if the client has sessions and the command has neither a session nor a request key. A command is
-// sent again after an unknown outcome if that can do no harm.
+// repeatableKinds are the kinds of commands that may take effect twice without harm. A second
+// GrantLease leaves a lease that expires unused.
+var repeatableKinds = []kv.CommandKind{
+	kv.OpenSession, kv.CloseSession, kv.Compact, kv.Upgrade, kv.SetLimits, kv.GrantLease, kv.KeepAlive,
+	kv.RevokeLease, kv.SetMemory,
+}
+
+// newWrite returns the RPC for a command. A command of a repeatable kind, or with its own session
+// or a request key, is sent again after an unknown outcome. Any other command uses the client's
+// session, and is not sent again if the client has no sessions.
 func newWrite(c *kv.Command, done func(*policy.Decision, *answer)) *rpc {
 	k := &rpc{what: commandName(c.Kind), subject: string(c.Key), kind: kindWrite, command: *c, done: done}
-	changesKeys := c.Kind == kv.Put || c.Kind == kv.Delete || c.Kind == kv.Transaction
-	k.op.Repeatable = !changesKeys || c.Session != 0 || len(c.RequestKey) > 0
+	k.op.Repeatable = slices.Contains(repeatableKinds, c.Kind) || c.Session != 0 || len(c.RequestKey) > 0
 	k.op.Sessionless = k.op.Repeatable
 	return k
 }
