@@ -33,7 +33,7 @@ if [ -n "$plan" ]; then cp "$plan" "$dir/plan.yaml"; else cat >"$dir/plan.yaml";
 END
 echo "=== 3 nodes; workloads [a b]" >"$dir/merged.log"
 BEHAVIOR
-cat <<END
+cat >"$dir/outcome.json" <<END
 {"hash":"$hash", "workloads":["a","b"], "virtual_ns":1000000000, "failures":[$failure], "unchecked":[$unchecked]}
 END
 `
@@ -66,6 +66,7 @@ func TestPassingSeedsLeaveTheLastRun(t *testing.T) {
 	c, out, p := newFake(t, "--from 5 --seeds 6 --repeat 3", "")
 	require.NoError(t, c.search(t.Context(), p))
 	assert.Regexp(t, `^passed: 6 seeds; .*\n\nseeds +6, from 5 on; 2 ran twice`, out.String())
+	assert.NotContains(t, out.String(), stderrFile)
 	saved, err := readPlan(reportsDir + "/last/plan.yaml")
 	require.NoError(t, err)
 	assert.EqualValues(t, 10, saved.Seed)
@@ -99,13 +100,52 @@ func TestKeepGoingCountsFailuresByCheck(t *testing.T) {
 }
 
 func TestACrashIsShrunk(t *testing.T) {
-	c, out, p := newFake(t, "--from 1 --seeds 3", `case $seed,$without in 1,* | *,*b*) ;; *)
+	c, out, p := newFake(t, "--from 1 --seeds 3", prints+`case $seed,$without in 1,* | *,*b*) ;; *)
 		if grep -q pause "$dir/plan.yaml"; then echo "panic: oh" >&2; exit 2; fi
 		esac`)
 	require.Equal(t, errFailed, c.search(t.Context(), p))
 	assert.Contains(t, out.String(), "to 1 fault in 1s, without 1 workload")
 	assert.Regexp(t, `--plan \S+/shrunk.yaml --without a"`, c.summary.Shrunk)
 	assert.FileExists(t, reportsDir+"/last/"+stderrFile)
+	assert.Equal(t, "oh", c.summary.Failures["panic"][0].Message)
+	assert.Contains(t, out.String(), "/shrunk/stderr.txt\n  panic: oh\n")
+}
+
+// prints resembles a result and a crash, overfills a pipe, and ends without a newline.
+const prints = `noise() { echo '{"hash":"printed"}'; echo "panic: printed"; head -c 3000000 /dev/zero; printf open; }
+	noise; noise >&2
+	`
+
+func TestPrintsOfAPassingRunAreSaved(t *testing.T) {
+	c, out, p := newFake(t, "--seed 1 --repeat 1", prints)
+	require.NoError(t, c.search(t.Context(), p))
+	for _, name := range []string{stdoutFile, stderrFile} {
+		path := filepath.Join(c.summary.Report, name)
+		assert.Contains(t, out.String(), path)
+		text, err := os.ReadFile(path)
+		require.NoError(t, err)
+		assert.Equal(t, "{\"hash\":\"printed\"}\npanic: printed\nopen", strings.ReplaceAll(string(text), "\x00", ""))
+	}
+}
+
+func TestACrashThatDoesNotRecurKeepsItsStack(t *testing.T) {
+	c, _, p := newFake(t, "--seed 1 --repeat 1", `if [ $GOGC = 25 ]; then echo "panic: oh" >&2; exit 2; fi`)
+	require.Equal(t, errFailed, c.search(t.Context(), p))
+	text, err := os.ReadFile(reportsDir + "/last/" + stderrFile)
+	require.NoError(t, err)
+	assert.Equal(t, "panic: oh\n", string(text))
+}
+
+func TestTheLastReportIsTheCrash(t *testing.T) {
+	for _, want := range []string{
+		"panic: a: fatal error: b\n\tpanic: nested\n\ngoroutine 1\n", "fatal error: a: panic: b\ngoroutine 1\n",
+	} {
+		report, last := readCrash(strings.NewReader("panic: printed\nopen"+want), io.Discard)
+		assert.Equal(t, want, report)
+		assert.Equal(t, "goroutine 1", last)
+	}
+	report, _ := readCrash(strings.NewReader("panic: oh\n"+strings.Repeat("stack\n", crashBytesMax)), io.Discard)
+	assert.Less(t, len(report), 2*crashBytesMax)
 }
 
 func TestShrinkKeepsWhatTheFailureNeeds(t *testing.T) {

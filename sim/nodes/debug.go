@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/internal/lib/terminal"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
 )
 
 // debugVariants keep the paths of the sources, which a debugger needs. The first is easier to step
@@ -44,6 +45,7 @@ func (c *command) debugSeed(ctx context.Context, p program) error {
 
 	args := slices.Concat([]string{"exec", j.binary, "--"}, j.args("-"), []string{"-dir"})
 	c.printf("debug it with\n  %s \"$(mktemp -d)\"\n", strings.Join(slices.Concat(j.env, []string{"dlv"}, args), " "))
+	c.printf("the run writes its result to %s in the directory after -dir\n", outcome.File)
 	if _, err := exec.LookPath("dlv"); err != nil {
 		c.printf("dlv is not installed; go install github.com/go-delve/delve/cmd/dlv@latest installs it\n")
 		return nil

@@ -1,10 +1,12 @@
 package main
 
 import (
+	"bufio"
 	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -31,6 +33,8 @@ const (
 	// stuckFactor times the limit on CPU time is how long a process may wait outside the
 	// simulation; see waitUntilStuck.
 	stuckFactor = 5
+	// crashBytesMax is how much of a crash's report stays in memory. stderrFile has all of it.
+	crashBytesMax = 1 << 20
 )
 
 // The checks that this command makes itself.
@@ -86,7 +90,8 @@ func (j *job) savePlan(file string) error {
 type result struct {
 	job
 	outcome.Outcome
-	stderr         []byte // of a process that crashed
+	crash          string // the runtime's report, or else the last line of standard error
+	killed         bool   // the process has exceeded a limit on CPU time or on real time
 	cpu, secondCPU time.Duration
 	elapsed        time.Duration
 }
@@ -110,7 +115,7 @@ func (c *command) runJob(ctx context.Context, j job) (result, error) {
 	}
 	j.reportDir = ""
 	second, err := c.runProcess(ctx, j, secondEnv)
-	r.secondCPU, r.stderr = second.cpu, second.stderr
+	r.secondCPU, r.crash = second.cpu, second.crash
 	if second.Hash != r.Hash {
 		r.Failures = slices.Insert(r.Failures, 0, fmt.Sprintf("%s: the first run has the hash %s, and the second %s", repeatCheck,
 			r.Hash, cmp.Or(second.Hash, "crashed ("+strings.Join(second.Failures, "; ")+")")))
@@ -138,15 +143,25 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	if c.race || c.trace || c.debug {
 		cpuMax *= raceSlowdown
 	}
-	args := append(j.args("-"), "-dir", cmp.Or(j.reportDir, filepath.Join(temp, "files")))
+	dir := cmp.Or(j.reportDir, filepath.Join(temp, "files"))
+	args := append(j.args("-"), "-dir", dir)
+	var stdout io.Writer // nil is the null device
+	stderr := io.Discard
 	if j.reportDir != "" {
 		args = append(args, "-report", "-replay", c.replayCommand(j))
+		dirErr := os.MkdirAll(dir, 0o755)
+		outFile, outErr := os.Create(filepath.Join(dir, stdoutFile))
+		errFile, err := os.Create(filepath.Join(dir, stderrFile))
+		defer outFile.Close()
+		defer errFile.Close()
+		if err := errors.Join(dirErr, outErr, err); err != nil {
+			return r, err
+		}
+		stdout, stderr = outFile, errFile
 	}
-	var stdout, stderr bytes.Buffer
-	var errs io.Writer = &stderr
 	env = slices.Concat(os.Environ(), env)
 	if c.trace {
-		args, errs = append(args, "-trace"), io.MultiWriter(&stderr, os.Stderr)
+		args, stderr = append(args, "-trace"), io.MultiWriter(stderr, os.Stderr)
 		env = append(env, os.Environ()...) // the user chooses GOGC for traces that are compared
 	}
 
@@ -155,14 +170,20 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	limit := fmt.Sprintf(`ulimit -t %d; exec "$0" "$@"`, cpuMax/time.Second)
 	cmd := exec.CommandContext(ctx, "/bin/sh", append([]string{"-c", limit, j.binary}, args...)...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	cmd.Stdout, cmd.Stderr = &stdout, errs
+	cmd.Stdout = stdout
 	cmd.Env = slices.Concat(env, j.env, []string{"TMPDIR=" + temp, "GORACE=halt_on_error=1 atexit_sleep_ms=0"})
+	pipe, err := cmd.StderrPipe()
+	if err != nil {
+		return r, err
+	}
 	began := time.Now()
 	if err := cmd.Start(); err != nil {
 		return r, err
 	}
 	exited := make(chan struct{})
+	var crash, last string
 	go func() {
+		crash, last = readCrash(pipe, stderr)
 		err = cmd.Wait()
 		close(exited)
 	}()
@@ -177,25 +198,62 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	r.cpu, r.elapsed = cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime(), time.Since(began)
 	stuck = stuck || (j.quitAfter != 0 && r.elapsed >= j.quitAfter)
 
-	switch code := cmd.ProcessState.ExitCode(); {
+	code := cmd.ProcessState.ExitCode()
+	if crash == "" || code == 0 || code == 1 { // the runtime exits with neither after a crash
+		crash = last
+	}
+	switch {
 	case ctx.Err() != nil:
 		return r, ctx.Err()
 	case err == nil:
-		text := bytes.TrimSpace(stdout.Bytes())
-		if json.Unmarshal(text[bytes.LastIndexByte(text, '\n')+1:], &r.Outcome) == nil && r.Hash != "" {
+		text, _ := os.ReadFile(filepath.Join(dir, outcome.File)) // a missing file is no JSON
+		if json.Unmarshal(text, &r.Outcome) == nil && r.Hash != "" {
 			return r, nil
 		}
 		r.Failures = []string{"crash: the process exited without a result"}
 	case code == int(exit.Usage):
-		return r, exit.New(exit.Usage, "", "%s", exit.OneLine(stderr.String()))
-	case stuck || code < 0 && r.cpu > cpuMax*9/10: // the kernel counts CPU time less precisely
+		return r, exit.New(exit.Usage, "", "%s", exit.OneLine(last))
+	case stuck || (code < 0 && r.cpu > cpuMax*9/10): // the kernel counts CPU time less precisely
+		r.killed = true
 		r.Failures = []string{fmt.Sprintf("%s: stopped after %.0f s, with %.1f s of CPU time",
 			endlessCheck, r.elapsed.Seconds(), r.cpu.Seconds())}
 	default:
-		r.Failures = []string{classifyCrash(stderr.String(), err)}
+		r.Failures = []string{classifyCrash(crash, err)}
 	}
-	r.stderr = stderr.Bytes()
+	r.crash = crash
 	return r, nil
+}
+
+// crashPrefixes begin the reports with which the runtime ends a process.
+var crashPrefixes = []string{"panic: ", "fatal error: ", "WARNING: DATA RACE", "SIGQUIT: "}
+
+// readCrash copies stderr to w, and returns its last report of a crash and its last line. What
+// resembles a report earlier was printed by the code under test. A report may begin within a line,
+// after a print without a newline. An indented line continues a report, as a nested panic does.
+func readCrash(stderr io.Reader, w io.Writer) (report, last string) {
+	var kept []byte
+	lines := bufio.NewReaderSize(stderr, crashBytesMax)
+	for {
+		line, err := lines.ReadSlice('\n')
+		_, _ = w.Write(line) // the verdict does not need the copy
+		if text := bytes.TrimSpace(line); len(text) > 0 {
+			last = string(text)
+		}
+		start := len(line)
+		for _, prefix := range crashPrefixes {
+			if at := bytes.Index(line[:start], []byte(prefix)); at >= 0 && line[0] != '\t' {
+				start = at
+			}
+		}
+		if start < len(line) {
+			kept = append(kept[:0], line[start:]...)
+		} else if len(kept) > 0 && len(kept) < crashBytesMax {
+			kept = append(kept, line...)
+		}
+		if err != nil && err != bufio.ErrBufferFull {
+			return string(kept), last
+		}
+	}
 }
 
 // crashLine matches the line with which the runtime begins the report of a crash.

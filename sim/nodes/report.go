@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -16,6 +17,8 @@ import (
 )
 
 const (
+	// These have what a saved run has printed.
+	stdoutFile = "stdout.txt"
 	stderrFile = "stderr.txt"
 	// reportsMax is how many runs stay in reportsDir.
 	reportsMax = 20
@@ -58,21 +61,14 @@ func (c *command) saveReport(ctx context.Context, r *result) (err error) {
 		os.Remove(filepath.Join(r.reportDir, outcome.ReportFile))
 		os.Remove(filepath.Join(r.reportDir, outcome.CheckFile))
 	}
-	if len(r.stderr) == 0 {
-		return nil
-	}
-	if err := os.MkdirAll(r.reportDir, 0o755); err != nil {
-		return err
-	}
-	return os.WriteFile(filepath.Join(r.reportDir, stderrFile), r.stderr, 0o644)
+	return nil
 }
 
 // runForReport runs r's job again, into r.reportDir. After Ctrl-C it continues for reportGrace.
 func (c *command) runForReport(ctx context.Context, r *result) error {
 	j := r.job
 	j.twice = false
-	killed := slices.Contains(r.checks(), endlessCheck) && !crashLine.Match(r.stderr)
-	if killed {
+	if r.killed {
 		// Unlike the limit on CPU time, this signal makes the process print its stacks.
 		j.quitAfter = min(r.elapsed, runCPUMax) / 3
 	}
@@ -80,12 +76,17 @@ func (c *command) runForReport(ctx context.Context, r *result) error {
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(reportGrace, cancel) })()
 	again, err := c.runOne(graceful, j, fmt.Sprintf("writing the report of seed %d", j.seed))
+	if again.crash != "" {
+		r.crash = again.crash
+	} else if r.crash != "" { // the crash has not recurred
+		err = errors.Join(err, os.MkdirAll(r.reportDir, 0o755),
+			os.WriteFile(filepath.Join(r.reportDir, stderrFile), []byte(r.crash), 0o644))
+	}
 	switch {
 	case graceful.Err() != nil:
 		c.printf("interrupted: the report of seed %d is incomplete\n", j.seed)
 		return nil
-	case killed:
-		r.stderr = again.stderr
+	case r.killed:
 		return nil
 	case err == nil && (again.Hash != r.Hash || r.Hash == "" && !slices.Equal(again.checks(), r.checks())):
 		r.Failures = slices.Insert(r.Failures, 0, repeatCheck+": the run for the report differs from the first")
@@ -136,31 +137,29 @@ func (c *command) printRun(r *result, replay string) {
 		c.printf("  and %d more\n", more)
 	}
 	c.printf("replay     %s\n", replay)
-	for _, file := range []struct {
-		label, name string
-		excerpt     func(string) []string
-	}{
-		{"stderr", stderrFile, firstStack},
-		{"log", outcome.LogFile, lastRelevantLines},
-		{"report", outcome.ReportFile, func(string) []string { return nil }},
-	} {
-		path := filepath.Join(r.reportDir, file.name)
-		if text, err := os.ReadFile(path); err == nil {
-			c.printf("%-10s %s\n", file.label, path)
-			for _, line := range file.excerpt(string(text)) {
-				c.printWrapped("  %s\n", oneLine(strings.ReplaceAll(line, "\t", "    ")))
-			}
-		}
-	}
+	c.printOutput(r)
+	log, _ := os.ReadFile(filepath.Join(r.reportDir, outcome.LogFile)) // an early crash leaves none
+	c.printFile(r, "log", outcome.LogFile, lastRelevantLines(string(log)))
+	c.printFile(r, "report", outcome.ReportFile, nil)
 }
 
-// firstStack returns the beginning of the runtime's report of a crash.
-func firstStack(stderr string) []string {
-	if at := crashLine.FindStringIndex(stderr); at != nil {
-		stderr = stderr[at[0]:]
+// printOutput prints where the output of a saved run is, and the beginning of its crash.
+func (c *command) printOutput(r *result) {
+	stack := strings.FieldsFunc(r.crash, func(r rune) bool { return r == '\n' })
+	c.printFile(r, "stdout", stdoutFile, nil)
+	c.printFile(r, "stderr", stderrFile, stack[:min(len(stack), stackLinesMax)])
+}
+
+// printFile prints the path of a saved run's file and an excerpt, unless it is missing or empty.
+func (c *command) printFile(r *result, label, name string, excerpt []string) {
+	path := filepath.Join(r.reportDir, name)
+	if info, err := os.Stat(path); err != nil || info.Size() == 0 {
+		return
 	}
-	lines := strings.FieldsFunc(stderr, func(r rune) bool { return r == '\n' })
-	return lines[:min(len(lines), stackLinesMax)]
+	c.printf("%-10s %s\n", label, path)
+	for _, line := range excerpt {
+		c.printWrapped("  %s\n", oneLine(strings.ReplaceAll(line, "\t", "    ")))
+	}
 }
 
 // routineLine matches the lines of the merged log that are neither warnings nor faults, and

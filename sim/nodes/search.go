@@ -153,6 +153,7 @@ func (c *command) search(ctx context.Context, p program) (err error) {
 	if s.Failed > 0 {
 		return c.explainFailure(ctx, &kept)
 	}
+	c.printOutput(&kept)
 	if s.Unchecked == s.Seeds {
 		which := "every seed"
 		if s.Seeds == 1 {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
@@ -62,17 +63,18 @@ func (n nodesRunner) RunSeed(ctx context.Context, task fleet.Task) (r fleet.Repo
 	c.Env = append(c.Env, "TMPDIR="+dir, "GOGC=200")
 	var stderr strings.Builder
 	c.Stderr = &stderr
-	stdout, err := c.Output()
+	err = c.Run()
 	if c.ProcessState == nil || ctx.Err() != nil {
 		return r, err
 	}
-	r = parseNodesRun(stdout, stderr.String())
+	result, _ := os.ReadFile(filepath.Join(dir, "outcome.json")) // a crash leaves none
+	r = parseNodesRun(result, stderr.String())
 	r.CPU = c.ProcessState.UserTime() + c.ProcessState.SystemTime()
 	return r, nil
 }
 
 // parseNodesRun converts the output of sim/nodes/internal/runseed into the report of a core seed.
-func parseNodesRun(stdout []byte, stderr string) fleet.Report {
+func parseNodesRun(result []byte, stderr string) fleet.Report {
 	r := fleet.Report{Probes: map[string]int{}}
 	for _, line := range decisiveLine.FindAllString(stderr, -1) {
 		r.Probes[line] = 1
@@ -81,7 +83,7 @@ func parseNodesRun(stdout []byte, stderr string) fleet.Report {
 		Hash     string
 		Failures []string
 	}
-	crashed := json.Unmarshal(stdout, &outcome) != nil
+	crashed := json.Unmarshal(result, &outcome) != nil
 	switch panicked := panicLine.FindStringSubmatch(stderr); {
 	case crashed && panicked != nil:
 		r.Failure = &fleet.Failure{Kind: fleet.Panic, Message: panicked[1]}

@@ -16,7 +16,11 @@ const (
 	CheckFile  = "report.html" // the linearizability checker's page
 )
 
-// Outcome is the last line of that process's standard output, as JSON.
+// File holds the Outcome, as JSON, in the directory of every run that has not crashed. Standard
+// output is left to the code under test.
+const File = "outcome.json"
+
+// Outcome is the result of a run.
 type Outcome struct {
 	// Hash covers the order in which goroutines ran, all bytes on the network with their times, and
 	// the nodes' logs. Two runs with the same arguments must have the same one.

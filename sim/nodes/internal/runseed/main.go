@@ -48,7 +48,7 @@ var (
 	planFile = flag.String("plan", "", "run this plan instead; its seed draws the settings and the workloads")
 	schedule = flag.Uint64("schedule", 0, "selects another order of goroutines for the same plan")
 	without  = flag.String("without", "", "workloads to leave out, separated by commas")
-	dir      = flag.String("dir", "", "directory for the plan, the history and the logs")
+	dir      = flag.String("dir", "", "directory for the plan, history, logs and outcome")
 	replay   = flag.String("replay", "", "the command that repeats this run, for the history and the reports")
 	reports  = flag.Bool("report", false, "also write the HTML reports")
 	trace    = flag.Bool("trace", false, "print every switch of goroutines")
@@ -104,7 +104,8 @@ func runSeed() error {
 			return err
 		}
 	}
-	return json.NewEncoder(os.Stdout).Encode(out)
+	text, err = json.Marshal(out)
+	return errors.Join(err, os.WriteFile(outcome.File, text, 0o644))
 }
 
 func loadPlan() (*faults.Plan, error) {
