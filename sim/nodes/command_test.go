@@ -19,7 +19,7 @@ import (
 )
 
 // fakeRunseed stands in for runseed, which needs minutes to compile. A test adds commands that set
-// hash, failure or unchecked, or that exit.
+// hash, failure, bound or unchecked, or that exit.
 const fakeRunseed = `#!/bin/sh
 hash=h
 while [ $# -gt 0 ]; do
@@ -34,7 +34,8 @@ END
 echo "=== 3 nodes; workloads [a b]" >"$dir/merged.log"
 BEHAVIOR
 cat >"$dir/outcome.json" <<END
-{"hash":"$hash", "workloads":["a","b"], "virtual_ns":1000000000, "failures":[$failure], "unchecked":[$unchecked]}
+{"hash":"$hash", "workloads":["a","b"], "virtual_ns":1000000000, "failures":[$failure],
+ "bounds":[$bound], "unchecked":[$unchecked]}
 END
 `
 
@@ -97,6 +98,23 @@ func TestKeepGoingCountsFailuresByCheck(t *testing.T) {
 		assert.Contains(t, out.String(), want)
 	}
 	assert.Regexp(t, "^FAILED: 4 of 6 seeds", out.String())
+}
+
+func TestEachFailureHasACategory(t *testing.T) {
+	c, out, p := newFake(t, "--from 1 --seeds 4 --keep-going", `case $seed in
+		1) failure='"locks: late", "locks: two holders"' bound='"locks: late"' ;;
+		2) failure='"locks: two holders"' ;;
+		3) echo "panic: oh" >&2; exit 2 ;;
+		4) echo "fatal error: livelock" >&2; exit 2 ;;
+		esac`)
+	require.Equal(t, errFailed, c.search(t.Context(), p))
+	assert.Equal(t, map[string][]failedSeed{
+		"locks":      {{1, "late", "bound"}, {2, "two holders", "guarantee"}},
+		"panic":      {{3, "oh", "guarantee"}},
+		endlessCheck: {{4, "livelock", "bound"}},
+	}, c.summary.Failures)
+	assert.Contains(t, out.String(), "  locks: late\n    A bound on time or work was missed.\n"+
+		"  locks: two holders\n    A guarantee is broken.\n")
 }
 
 func TestACrashIsShrunk(t *testing.T) {

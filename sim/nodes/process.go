@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
 )
@@ -104,6 +105,14 @@ func (r *result) checks() (names []string) {
 		}
 	}
 	return names
+}
+
+// category returns that of one of r's failures.
+func (r *result) category(f string) string {
+	if check, _, _ := strings.Cut(f, ":"); check == endlessCheck || slices.Contains(r.Bounds, f) {
+		return failure.Bound
+	}
+	return failure.Guarantee
 }
 
 // runJob runs j once or twice. An error means that there is no result, not that a check failed.

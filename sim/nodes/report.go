@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
@@ -132,6 +133,7 @@ func (c *command) printRun(r *result, replay string) {
 			c.printf("%s%s\n", indent, oneLine(line))
 			indent = "    "
 		}
+		c.printf("    %s\n", failure.Describe(r.category(f)))
 	}
 	if more := len(r.Failures) - failuresMax; more > 0 {
 		c.printf("  and %d more\n", more)

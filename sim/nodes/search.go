@@ -41,19 +41,20 @@ type summary struct {
 	CPU         time.Duration `json:"cpu_ns"`
 	RepeatCPU   time.Duration `json:"repeat_cpu_ns"`
 	// Failures has the failed seeds by the name of the check.
-	Failures map[string][]failure `json:"failures,omitempty"`
-	Report   string               `json:"report,omitempty"` // a directory
-	Replay   string               `json:"replay,omitempty"` // a command
-	Shrunk   string               `json:"shrunk,omitempty"` // the command for the shrunk plan
+	Failures map[string][]failedSeed `json:"failures,omitempty"`
+	Report   string                  `json:"report,omitempty"` // a directory
+	Replay   string                  `json:"replay,omitempty"` // a command
+	Shrunk   string                  `json:"shrunk,omitempty"` // the command for the shrunk plan
 	// NotJudged counts what no check could judge, by kind.
 	NotJudged map[string]int      `json:"not_judged,omitempty"`
 	Coverage  map[string]coverage `json:"coverage,omitempty"`
 	Bugs      []bugSearch         `json:"bugs,omitempty"`
 }
 
-type failure struct {
-	Seed    uint64 `json:"seed"`
-	Message string `json:"message"`
+type failedSeed struct {
+	Seed     uint64 `json:"seed"`
+	Message  string `json:"message"`
+	Category string `json:"category"` // see package failure
 }
 
 func (s *summary) add(r *result) {
@@ -75,10 +76,10 @@ func (s *summary) add(r *result) {
 	for _, f := range r.Failures {
 		check, message, _ := strings.Cut(f, ":")
 		if s.Failures == nil {
-			s.Failures = map[string][]failure{}
+			s.Failures = map[string][]failedSeed{}
 		}
 		if seen := s.Failures[check]; len(seen) == 0 || seen[len(seen)-1].Seed != r.seed {
-			s.Failures[check] = append(seen, failure{r.seed, strings.TrimSpace(message)})
+			s.Failures[check] = append(seen, failedSeed{r.seed, strings.TrimSpace(message), r.category(f)})
 		}
 	}
 }

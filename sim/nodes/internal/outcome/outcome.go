@@ -35,6 +35,8 @@ type Outcome struct {
 	Porcupine  verdict.Confirmation `json:"porcupine,omitempty"`
 	// Each failure begins with the name of its check and a colon.
 	Failures []string `json:"failures,omitempty"`
+	// Bounds lists the failures that are missed bounds. The others are broken guarantees.
+	Bounds []string `json:"bounds,omitempty"`
 	// Unchecked says why a check had too little evidence. That is no failure of one seed.
 	Unchecked []string `json:"unchecked,omitempty"`
 	// NotJudged counts what no check could judge, such as errors during faults, by kind.

@@ -94,6 +94,9 @@ func runSeed() error {
 	scheduled := simrt.Run(s.scheduler, func() { result, hash, err = simulate(p, s, &running, &out) })
 	if err != nil {
 		out.Failures = append(out.Failures, "start: "+err.Error())
+		if errors.Is(err, context.DeadlineExceeded) {
+			out.Bounds = append(out.Bounds, "start: "+err.Error())
+		}
 	}
 	if scheduled.Foreign > 0 {
 		out.Failures = append(out.Failures, "not repeatable: a goroutine outside the simulation woke one inside")
@@ -152,7 +155,11 @@ func simulate(
 				untimed := run.Violation{Sentence: v.Sentence}
 				failure = sim.log.markFailure(result.Began.Add(v.At), "linearizability", untimed.String())
 			}
-			out.Failures = append(out.Failures, withCheckName(failure))
+			failure = withCheckName(failure)
+			out.Failures = append(out.Failures, failure)
+			if slices.Contains(sim.clients.Bounds(), failure) || isBound(failure, result.Faults) {
+				out.Bounds = append(out.Bounds, failure)
+			}
 		}
 		addCoordination(&result.Coordination, out)
 		out.Failures = sim.log.earliestFirst(out.Failures)
@@ -175,6 +182,7 @@ func addCoordination(r *coordination.Report, out *outcome.Outcome) {
 	for _, row := range r.Rows() {
 		if row.Stalled && row.Reason != "" {
 			out.Failures = append(out.Failures, row.Name+": "+row.Reason)
+			out.Bounds = append(out.Bounds, row.Name+": "+row.Reason)
 		}
 		for what, count := range row.NotJudged {
 			out.NotJudged[what] += count
@@ -199,6 +207,16 @@ func withCheckName(failure string) string {
 		return "log: " + failure
 	}
 	return "recovery: " + failure
+}
+
+// isBound reports whether a failure of checkIdle or of chaos is a missed bound. The check
+// "recovery" has chaos's timeouts, but also failed assertions and the rules that a fault verifies.
+func isBound(failure string, injected []*faults.Injected) bool {
+	brokeRule := slices.ContainsFunc(injected, func(i *faults.Injected) bool {
+		return errors.As(i.Err, new(*faults.Broken)) && strings.HasSuffix(failure, i.Err.Error())
+	})
+	check, _, _ := strings.Cut(failure, ":")
+	return check == "leak" || (check == "recovery" && !brokeRule && !strings.Contains(failure, invariant.Prefix))
 }
 
 // writeReports writes chaos's page, and that of the checker, to which it links. failures are

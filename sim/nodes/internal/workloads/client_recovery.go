@@ -133,7 +133,7 @@ func (c *Clients) checkClientRecovery(r *rand.Rand) {
 
 	c.checkCallsSucceed(o, calls, settled)
 	if opened := c.openSession(r) - before - 1; opened > sessionsNeeded && !c.hasFailed() {
-		c.failf("sessions", "after %v, a client has opened %d sessions instead of %d", o, opened, sessionsNeeded)
+		c.missf("sessions", "after %v, a client has opened %d sessions instead of %d", o, opened, sessionsNeeded)
 	}
 	c.checkPutsApplied(o, g, calls)
 }
@@ -209,7 +209,7 @@ func (c *Clients) checkCallsSucceed(o clientOutage, calls []*fixedRateCall, sett
 			failed++
 		}
 		if k.err != nil && (k.timeout != briefTimeout || failed > max(brief/2, 10)) {
-			c.failf(recoveryCheck, "%v after %v, a call with the timeout %v fails: %v",
+			c.missf(recoveryCheck, "%v after %v, a call with the timeout %v fails: %v",
 				settleTime, o, k.timeout, k.err)
 			return
 		}

@@ -25,6 +25,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
@@ -173,6 +174,7 @@ type Clients struct {
 	connections []*connection   // of chaos's workload
 	unfinished  map[string]bool // the workloads that still run
 	failures    []string
+	bounds      []string // those of failures that are missed bounds
 	notJudged   map[string]int
 }
 
@@ -239,7 +241,7 @@ func (c *Clients) awaitWorkloads() {
 	case <-time.After(4 * recoveryMax):
 		var names string
 		c.locked(func() { names = strings.Join(slices.Sorted(maps.Keys(c.unfinished)), ", ") })
-		c.failf("liveness", "the clients of %s still wait, %v after the faults", names, 4*recoveryMax)
+		c.missf("liveness", "the clients of %s still wait, %v after the faults", names, 4*recoveryMax)
 	}
 	for _, p := range c.programs {
 		_ = p.Close() // all results are recorded
@@ -276,7 +278,7 @@ func (c *Clients) Close() []string {
 	}
 	leave()
 	for _, v := range c.changes.verify() {
-		c.failAt(v.at, "changes", v.text)
+		c.failAt(v.at, failure.Guarantee, "changes", v.text)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -292,17 +294,31 @@ func (c *Clients) locked(f func()) {
 	f()
 }
 
-// failf records a violation that the named check has found.
+// failf records that the named check has found a broken guarantee.
 func (c *Clients) failf(check, format string, args ...any) {
-	c.failAt(time.Now(), check, fmt.Sprintf(format, args...))
+	c.failAt(time.Now(), failure.Guarantee, check, fmt.Sprintf(format, args...))
 }
 
-func (c *Clients) failAt(at time.Time, check, text string) {
+// missf records that the named check has found a missed bound on time or work.
+func (c *Clients) missf(check, format string, args ...any) {
+	c.failAt(time.Now(), failure.Bound, check, fmt.Sprintf(format, args...))
+}
+
+func (c *Clients) failAt(at time.Time, category, check, text string) {
 	c.locked(func() {
 		if len(c.failures) < failuresMax {
 			c.failures = append(c.failures, c.MarkFailure(at, check, fmt.Sprintf("%.600s", text)))
+			if category == failure.Bound {
+				c.bounds = append(c.bounds, c.failures[len(c.failures)-1])
+			}
 		}
 	})
+}
+
+// Bounds returns those of the violations that are missed bounds.
+func (c *Clients) Bounds() (bounds []string) {
+	c.locked(func() { bounds = c.bounds })
+	return bounds
 }
 
 // countNotJudged counts something that no check can judge.
@@ -375,7 +391,7 @@ func (c *Clients) eventually(check, what string, try func(context.Context) error
 			return true
 		}
 		if time.Now().After(end) {
-			c.failf(check, "%v after the faults, %s: %v", recoveryMax, what, err)
+			c.missf(check, "%v after the faults, %s: %v", recoveryMax, what, err)
 		}
 		if c.hasFailed() { // further waits would only cost time
 			return false

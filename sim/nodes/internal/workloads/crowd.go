@@ -78,6 +78,7 @@ func (c *Clients) checkWaitersAreServed() {
 		calling.Go(func() { _, _ = kv.Do(ctx, o, node) }) // a refusal is an answer, too
 	}
 	if calling.Wait(); ctx.Err() != nil {
-		c.failf("liveness", "of 10 large writes on %s, one has no answer from idle node %d after %v", way, node, recoveryMax)
+		c.missf("liveness", "of 10 large writes on %s, one has no answer from idle node %d after %v",
+			way, node, recoveryMax)
 	}
 }

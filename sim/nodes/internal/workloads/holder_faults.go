@@ -61,11 +61,11 @@ func (c *Clients) checkHolderFaults(r *rand.Rand) {
 	c.Network.Pause(p, false)
 	_ = c.Network.Set(nil)
 	if err := held.Err(); err != nil {
-		c.failf(holderCheck, "a holder that reaches all nodes but n%d has lost its lock: %v", node, err)
+		c.missf(holderCheck, "a holder that reaches all nodes but n%d has lost its lock: %v", node, err)
 	}
 	_ = held.Release()
 	if err := <-waited; err != nil {
-		c.failf(holderCheck, "a waiter that was frozen does not get the free lock: %v", err)
+		c.missf(holderCheck, "a waiter that was frozen does not get the free lock: %v", err)
 	}
 	c.checkLateResponses(p, faulty, healthy)
 }

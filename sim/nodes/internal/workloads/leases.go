@@ -104,7 +104,7 @@ func (l *lease) call(p *program, name string, do func(context.Context, leaseAPI)
 	case exists && l.gone:
 		l.c.failf("leases", "%s finds the lease of %s after its end", name, l.key)
 	case exists && l.c.strict.Load() && before.id != 0 && late >= answerMax:
-		l.c.failf("leases", "%s finds the lease of %s, %v after its TTL", name, l.key, late)
+		l.c.missf("leases", "%s finds the lease of %s, %v after its TTL", name, l.key, late)
 	}
 	l.gone = l.gone || !exists
 	return nil

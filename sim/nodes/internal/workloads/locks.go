@@ -118,7 +118,7 @@ func (l *lock) acquire(p *program, etcd *clientv3.Client) (*holder, error) {
 				since = time.Now()
 			}
 			if idle := min(time.Since(since), time.Since(time.Unix(0, l.moved.Load()))); idle > patience {
-				c.failf("locks", "a client still waits for %s, which has been free for %v", l.name, idle)
+				c.missf("locks", "a client still waits for %s, which has been free for %v", l.name, idle)
 				cancel(errGaveUp)
 			}
 		}
@@ -238,7 +238,7 @@ func (l *lock) proclaim(h *holder, p *program) error {
 		case leader != h.key:
 			return h.lost(ctx)
 		case observed != h.key:
-			return wrongAnswer{fmt.Errorf("an observer still sees %q instead of %q", observed, h.key)}
+			return lateAnswer{fmt.Errorf("an observer still sees %q instead of %q", observed, h.key)}
 		}
 		return nil
 	})

@@ -200,7 +200,7 @@ func (c *Clients) probeHolder(f partialFault, route string, g *client.Client, ke
 	})
 	mayLoseLock := f.hidden || f.resignations > 0
 	if served && !mayLoseLock && lock.Err() != nil {
-		c.failf(partialCheck, "%s has lost its lock: %v", who, lock.Err())
+		c.missf(partialCheck, "%s has lost its lock: %v", who, lock.Err())
 	}
 }
 
@@ -286,7 +286,7 @@ func (c *Clients) probe(who string, bound time.Duration, try func(context.Contex
 			outage += time.Since(began)
 		}
 		if outage > bound {
-			c.failf(partialCheck, "%s has failed for %v: %v", who, bound, err)
+			c.missf(partialCheck, "%s has failed for %v: %v", who, bound, err)
 			return false
 		}
 	}

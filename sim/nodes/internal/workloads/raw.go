@@ -243,7 +243,8 @@ func (c *Clients) checkUnreadStreamEnds() {
 				return // a refusal, which fits into the window
 			}
 			if results++; results == reads {
-				c.failf("liveness", "a pipeline that was not read for %v is still open; body-timeout is %v", 2*timeout, timeout)
+				c.missf("liveness", "a pipeline that was not read for %v is still open; body-timeout is %v",
+					2*timeout, timeout)
 				return
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/recipes"
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
 )
@@ -130,7 +131,7 @@ func (c *Clients) checkProgressAfterSilence(s *silenceClients, kv kvClient, lead
 	for end := time.Now().Add(bound); time.Now().Before(end); time.Sleep(100 * time.Millisecond) {
 		// The first entry of the next leader would hide the stall.
 		if c.Status(leader).Resignations > resignations {
-			c.failf(silenceCheck, "after a brief fault, node %d has committed nothing until it resigned", leader)
+			c.missf(silenceCheck, "after a brief fault, node %d has committed nothing until it resigned", leader)
 			return
 		}
 		if s.open.Load() == 0 && len(s.unnoticed()) == 0 {
@@ -138,7 +139,7 @@ func (c *Clients) checkProgressAfterSilence(s *silenceClients, kv kvClient, lead
 		}
 	}
 	if n := s.open.Load(); n > 0 {
-		c.failf(silenceCheck, "%v after a brief fault, %d of %d requests have no answer", bound, n, len(s.requests))
+		c.missf(silenceCheck, "%v after a brief fault, %d of %d requests have no answer", bound, n, len(s.requests))
 		return
 	}
 	writes, waited, end := s.unnoticed(), s.waits.Load(), time.Now()
@@ -153,9 +154,10 @@ func (c *Clients) checkProgressAfterSilence(s *silenceClients, kv kvClient, lead
 				return err
 			}
 			if exists := now.KeyRevision != 0; exists == (o.Kind == history.Put) {
-				c.failAt(end, silenceCheck, fmt.Sprintf("%v after a brief fault, clients have not seen a write "+
+				text := fmt.Sprintf("%v after a brief fault, clients have not seen a write "+
 					"of %s that takes effect (a watcher on %s at node %d; a waiter without its lock: %v)",
-					bound, o.Key, s.watchWay, s.watchNode, waited))
+					bound, o.Key, s.watchWay, s.watchNode, waited)
+				c.failAt(end, failure.Bound, silenceCheck, text)
 				break
 			}
 		}

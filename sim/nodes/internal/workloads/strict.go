@@ -9,6 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
@@ -98,6 +101,9 @@ func (c *Clients) try(f func(context.Context) error) error {
 // wrongAnswer is an error that no fault can excuse.
 type wrongAnswer struct{ error }
 
+// lateAnswer is like wrongAnswer, but more time might have prevented it.
+type lateAnswer struct{ error }
+
 var (
 	// corruption matches the errors of a client that got bytes which break HTTP, TLS or protobuf.
 	// No fault of the network changes a byte. A stream alone gets PROTOCOL_ERROR if it is not read.
@@ -148,6 +154,8 @@ func (c *Clients) checkErrorIn(strict bool, what string, err error) {
 	switch {
 	case corruption.MatchString(text):
 		c.failf("protocol", "%s: %s", what, text)
+	case errors.As(err, new(lateAnswer)):
+		c.missf("responses", "%s: %s", what, text)
 	case errors.As(err, new(wrongAnswer)), wrongRefusal.MatchString(text):
 		c.failf("responses", "%s: %s", what, text)
 	case !strict || c.cutShort.Load():
@@ -158,6 +166,8 @@ func (c *Clients) checkErrorIn(strict bool, what string, err error) {
 		c.SmallLimits && c.SmallReadBudget && etcdUnknown.MatchString(text),
 		closesIdle && connectionClosed.MatchString(text):
 		c.countNotJudged("errors at small limits")
+	case errors.Is(err, context.DeadlineExceeded), status.Code(err) == codes.DeadlineExceeded:
+		c.missf("needless-error", "%s, in a healthy cluster: %s", what, text)
 	default:
 		c.failf("needless-error", "%s, in a healthy cluster: %s", what, text)
 	}

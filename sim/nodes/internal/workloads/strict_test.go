@@ -53,6 +53,17 @@ func TestAnErrorNeedsACause(t *testing.T) {
 	}
 }
 
+func TestTimeoutsAndLateAnswersAreMissedBounds(t *testing.T) {
+	mark := func(_ time.Time, _, text string) string { return text }
+	c := New(Cluster{Config: host.Default(), MarkFailure: mark}, nil)
+	c.strict.Store(true)
+	c.checkError("a call", net.ErrClosed)
+	c.checkError("a call", context.DeadlineExceeded)
+	c.checkError("a call", lateAnswer{net.ErrClosed})
+	require.Len(t, c.failures, 3)
+	require.Equal(t, c.failures[1:], c.Bounds())
+}
+
 func TestAFollowerNeedsASnapshotBeforeItIsSent(t *testing.T) {
 	needs := func(first uint64, p cluster.PeerStatus) bool {
 		return followerNeedsSnapshot(cluster.Status{FirstIndex: first, Peers: []cluster.PeerStatus{p}})

@@ -178,7 +178,7 @@ func (w *watcher) awaitCatchUp(stream context.Context) {
 			return
 		}
 		if patience := w.c.patience(); time.Since(began) > patience {
-			w.c.failf("liveness", "%v is at revision %d of %d, after %v without faults (confirmed: %v)",
+			w.c.missf("liveness", "%v is at revision %d of %d, after %v without faults (confirmed: %v)",
 				w, w.reached.Load(), target, patience, w.confirmed.Load())
 			return
 		}
