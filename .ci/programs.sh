@@ -29,6 +29,18 @@ need_grpcurl() {
 	GOBIN=$prefix/bin go install github.com/fullstorydev/grpcurl/cmd/grpcurl@v1.9.4
 }
 
+# Debian's Delve is too old for this Go.
+need_dlv() {
+	local prefix=$PWD/bin/delve
+	PATH=$PATH:$prefix/bin
+	if command -v dlv >/dev/null; then return; fi
+	echo "ci: installing dlv"
+	if command -v micromamba >/dev/null && micromamba create -q -y -p "$prefix" -c conda-forge delve; then
+		return
+	fi
+	GOBIN=$prefix/bin go install github.com/go-delve/delve/cmd/dlv@v1.28.0
+}
+
 # Debian's docker-compose is version 1, which few users have, so conda-forge's package is preferred.
 need_compose() {
 	local prefix=$PWD/bin/compose

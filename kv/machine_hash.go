@@ -15,7 +15,27 @@ func (m *Machine) StateHash() uint64 { return new(StateHasher).Hash(m) }
 type StateHasher struct {
 	m       *Machine
 	history historyDigests
+	parts   StateParts
 }
+
+// StateParts holds intermediate results of a state's hash, each after one more part of the state.
+type StateParts [len(statePartNames)]uint64
+
+// statePartNames lists the parts of a state in the order in which they are hashed.
+var statePartNames = [...]string{"keys", "sessions", "settings or log time", "request keys", "leases", "limits", "history"}
+
+// FirstDifference names the first part in which two states differ, or returns "" if they are equal.
+func (p *StateParts) FirstDifference(other *StateParts) string {
+	for i, name := range statePartNames {
+		if p[i] != other[i] {
+			return name
+		}
+	}
+	return ""
+}
+
+// Parts returns the intermediate results of the last call of Hash.
+func (h *StateHasher) Parts() StateParts { return h.parts }
 
 // Hash returns the same value as m.StateHash.
 func (h *StateHasher) Hash(m *Machine) uint64 {
@@ -27,12 +47,16 @@ func (h *StateHasher) Hash(m *Machine) uint64 {
 	m.each(func(v *version) { sum += d.item(v) })
 	d.start()
 	d.numbers(sum, m.revision.Load(), m.applied.Load(), uint64(m.keys), uint64(m.dataBytes))
+	d.endPart()
 	d.numbers(m.sessions.lastID, uint64(m.sessions.count))
 	m.sessions.eachByAge(d.session)
+	d.endPart()
 	m.settingsDigest(&d)
 	if m.version > 1 {
 		d.numbers(h.history.sum(&m.store))
 	}
+	d.endPart()
+	h.parts = d.parts
 	return d.hash.Sum64()
 }
 
@@ -40,6 +64,14 @@ func (h *StateHasher) Hash(m *Machine) uint64 {
 type digest struct {
 	hash   xxhash.Digest
 	buffer [8 * 8]byte
+	parts  StateParts
+	ended  int // the number of parts that endPart has recorded
+}
+
+// endPart records the hash so far as that of the next of statePartNames.
+func (d *digest) endPart() {
+	d.parts[d.ended] = d.hash.Sum64()
+	d.ended++
 }
 
 func (d *digest) start() { d.hash.Reset() }

@@ -148,10 +148,14 @@ func (m *Machine) settingsDigest(d *digest) {
 	l := &m.limits
 	d.numbers(m.version, m.logMillis, l.HistoryBytes, l.HistoryMillis, l.TxnOperations, l.RequestKeys,
 		l.RequestKeyMillis)
+	d.endPart()
 	m.requests.digest(d)
+	d.endPart()
 	if m.version > 2 {
 		d.numbers(l.Leases, l.LeaseMillisMin, l.ValueBytes)
 		m.leases.digest(d)
 	}
+	d.endPart()
 	d.hash.Write(l.appendNumbered(nil))
+	d.endPart()
 }

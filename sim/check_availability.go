@@ -112,7 +112,9 @@ func onAvailabilityCheck(w *World, _ *event) {
 			// chunks of a snapshot, a member may need longer to catch up, so the check is skipped.
 			isSlowed := n.MessageBytes != 0 || n.ApplyBytes != 0 ||
 				(n.Knobs.SnapshotChunkBytes != 0 && s.waitedAt[p.number] > s.stableSince)
-			if applied := p.node.Marks().Applied; applied < s.committed && !isSlowed {
+			if isSlowed {
+				w.unchecked["catch-up"]++
+			} else if applied := p.node.Marks().Applied; applied < s.committed {
 				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it",
 					p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)
 			}

@@ -38,6 +38,7 @@ func (c *loadClient) checkPatientCall(who string, k *rpc, sent int64, d *policy.
 			k.what, k.number, who, d.Outcome, d.Reason, load.Wait)
 	default:
 		w.history.outcomes["patient failure not checked"]++
+		w.unchecked["patient failure"]++
 	}
 }
 

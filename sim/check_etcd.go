@@ -25,6 +25,11 @@ func (k *etcdCall) fail(format string, args ...any) {
 	k.client.w.fail("etcd", "%s: %s", k.describe(), fmt.Sprintf(format, args...))
 }
 
+// failBound is fail for a call that takes too long, or gives up too early.
+func (k *etcdCall) failBound(format string, args ...any) {
+	k.client.w.failBound("etcd", "%s: %s", k.describe(), fmt.Sprintf(format, args...))
+}
+
 // failPromise is fail for a response that contradicts the reference model.
 func (k *etcdCall) failPromise(format string, args ...any) {
 	k.client.w.failPromise("etcd", "%s: %s", k.describe(), fmt.Sprintf(format, args...))
@@ -103,7 +108,7 @@ func (k *etcdCall) checkRefusal(p *process, q *replica.Response) {
 	}
 	if mustWait && wasQueued && q.Reply.Reason == cluster.ReasonNoLeader && left > 0 && p.shutdown == nil &&
 		p.node.Status().Role.Leader == 0 {
-		k.fail("it is refused for want of a leader, %v before its deadline", time.Duration(left))
+		k.failBound("it is refused for want of a leader, %v before its deadline", time.Duration(left))
 	}
 }
 

@@ -147,9 +147,9 @@ func (c *safetyChecker) checkLogReplay(l *process, m *kv.Machine) {
 			c.checkRestorer(fresh, random)
 		}
 	}
-	if err != nil || fresh.StateHash() != m.StateHash() {
-		c.w.fail("replay", "the log, applied from its beginning, gives another state than n%d holds at index %d (%v)",
-			l.number, m.Applied(), err)
+	if wrong := describeDifference(statePartsOf(m), fresh, err); wrong != "" {
+		c.w.fail("replay", "the log, applied from its beginning, gives another state than n%d holds at index %d: %s",
+			l.number, m.Applied(), wrong)
 	}
 }
 

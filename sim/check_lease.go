@@ -117,7 +117,8 @@ func (w *World) checkLeasesExpire() bool {
 	}
 	const slack = 4_000_000_000
 	if ttl := int64(max(left[0].TTL, leaseTTLMillisMax)) * 1_000_000; w.now-w.quiescentSince > ttl*11/10+slack {
-		w.fail("lease", "lease %d is still there %.1f s after the cluster became idle, though no client renews it",
+		w.failBound("lease",
+			"lease %d is still there %.1f s after the cluster became idle, though no client renews it",
 			left[0].ID, float64(w.now-w.quiescentSince)/1e9)
 	}
 	return false
@@ -208,7 +209,8 @@ func (c *protocolChecker) checkLeaseLateness(p *process, e *replica.Effects) {
 		worked = b.now
 	}
 	if worked > due {
-		c.w.fail("lease", "n%d serves as the leader, and has not added %.3f s to the log's time, by which leases expire",
+		c.w.failBound("lease",
+			"n%d serves as the leader, and has not added %.3f s to the log's time, by which leases expire",
 			p.number, float64(worked-l.counted)/1e9)
 	}
 }

@@ -84,6 +84,7 @@ func (c *loadClient) checkOverload() {
 	switch fit := int(steady/1e6) * w.plan.Load.Capacity / 1000; {
 	case steady < c.timeout():
 		w.history.outcomes["overload not checked"]++
+		w.unchecked["overload"]++
 	case 100*done < donePercentMin*fit:
 		w.fail("overload", "%d puts have succeeded in %v, though the quorum can carry %d", done, steady, fit)
 	case learnsOutcomes && 100*unknown > unknownPercentMax*(refused+unknown):

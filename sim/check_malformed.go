@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"hash/crc32"
 	"slices"
 
@@ -116,10 +117,15 @@ func (c *safetyChecker) checkRestorer(m *kv.Machine, random *plan.Stream) {
 			m.Bounds()}
 	}
 	parts, hash := partsOf(m, kv.Meta{Index: m.Applied()}), m.StateHash()
+	r, _, err := parts.restore(m.Options())
+	wrong := describeDifference(statePartsOf(m), r, err)
 	// m may still hold compacted writes, and space for more results of its sessions.
-	if r, _, err := parts.restore(m.Options()); err != nil || r.StateHash() != hash || figures(r) != figures(m) ||
-		r.SnapshotBytes() > m.SnapshotBytes() {
-		c.w.fail("restore", "the state at entry %d has other figures once it is restored (%v)", m.Applied(), err)
+	if wrong == "" && (figures(r) != figures(m) || r.SnapshotBytes() > m.SnapshotBytes()) {
+		wrong = fmt.Sprintf("the copy has the figures %v and a snapshot of %d bytes, instead of %v and at most %d",
+			figures(r), r.SnapshotBytes(), figures(m), m.SnapshotBytes())
+	}
+	if wrong != "" {
+		c.w.fail("restore", "the state at entry %d is not that of its restored snapshot: %s", m.Applied(), wrong)
 	}
 	const restoredBytesMax = 96 << 10
 	content := parts.content()

@@ -34,7 +34,14 @@ func (c *promptnessChecker) isExplained(p *process, r *replica.Response, since *
 		return write && (c.diskReported >= since.at ||
 			slices.ContainsFunc(c.serving, func(q *process) bool { return q.refusesPuts }))
 	case cluster.ReasonOverloaded:
-		return c.mayOverload(r)
+		if c.mayOverload(r) {
+			return true
+		}
+		isExcused := c.hasLoweredLimit(r)
+		if isExcused { // whether the limit was reached is not known
+			w.unchecked["refusal as overloaded"]++
+		}
+		return isExcused
 	case cluster.ReasonConnectionLost:
 		return slices.ContainsFunc(w.plan.Faults, func(f plan.Fault) bool { return f.Do == plan.BreakForward })
 	case cluster.ReasonStopping:
@@ -75,21 +82,25 @@ func (c *promptnessChecker) noteLateWrites(p *process, responses []replica.Respo
 	}
 }
 
-// mayOverload reports whether the plan lowers a limit that applies to the request, or a queue may
-// be shedding load.
+// mayOverload reports whether a queue may be shedding load, or the request is a write of a made-up
+// session, which has no room for results.
 func (c *promptnessChecker) mayOverload(r *replica.Response) bool {
+	if r.Kind == replica.Read {
+		return false
+	}
+	return c.w.now < c.shedsUntil || (r.Command.Session != 0 && r.Command.Sequence-r.Command.Acknowledged > 1)
+}
+
+// hasLoweredLimit reports whether the plan lowers a limit that applies to the request.
+func (c *promptnessChecker) hasLoweredLimit(r *replica.Response) bool {
 	n := &c.w.plan.Node
 	switch {
 	case n.Pending > 0:
 		return true
 	case r.Kind == replica.Read:
 		return false
-	case c.w.now < c.shedsUntil:
-		return true
 	case r.Forwarded && n.Knobs.ForwardCalls+n.Knobs.ForwardBytes+n.Knobs.AcceptedCalls > 0:
 		return true
-	case r.Command.Session != 0 && r.Command.Sequence-r.Command.Acknowledged > 1:
-		return true // a made-up session has no room for results
 	}
 	return n.Uncommitted+n.MemoryBytes+c.w.plan.Cost.MemoryBytes > 0
 }

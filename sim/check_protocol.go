@@ -287,7 +287,7 @@ func (c *protocolChecker) checkLeader(p *process, b *nodeState, e *cluster.Effec
 		return
 	}
 	if heard, voters := c.countActiveVoters(p, b, ticksMax); 2*heard <= voters {
-		c.w.fail("patience", "n%d stays leader, though it has heard only %d of %d voters within %d ticks",
+		c.w.failBound("patience", "n%d stays leader, though it has heard only %d of %d voters within %d ticks",
 			p.number, heard, voters, ticksMax)
 	}
 }

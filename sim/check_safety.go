@@ -13,8 +13,8 @@ import (
 // entry to the reference model, and compares the nodes' states and replies with the model.
 type safetyChecker struct {
 	w       *World
-	leaders map[uint64]uint64 // the leader of each term
-	hashes  map[uint64]uint64 // the state hash at each applied index
+	leaders map[uint64]uint64      // the leader of each term
+	states  map[uint64]*firstState // by applied index
 	// chains holds, for each entry ever appended, the digest of the log up to that entry. By the
 	// log matching property it is the same on all nodes.
 	chains map[logPosition]uint64
@@ -81,8 +81,8 @@ type logView struct {
 const foundingChain = 1
 
 func (c *safetyChecker) init(w *World) {
-	c.w, c.leaders, c.hashes, c.chains = w, map[uint64]uint64{}, make(map[uint64]uint64, len(w.plan.Operations)),
-		make(map[logPosition]uint64, len(w.plan.Operations))
+	c.w, c.leaders, c.states = w, map[uint64]uint64{}, make(map[uint64]*firstState, len(w.plan.Operations))
+	c.chains = make(map[logPosition]uint64, len(w.plan.Operations))
 	c.committedAtRequest = map[string]uint64{}
 	c.views = make([]logView, w.plan.Nodes+w.plan.Spares)
 	c.committed = make([]committedEntry, cluster.FoundingIndex+1, 512)

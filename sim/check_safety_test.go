@@ -161,7 +161,7 @@ func TestEveryCheckCanFail(t *testing.T) {
 			c.checkState(w.processes[0], m, 2)
 		}},
 		{"state", func(w *World, c *safetyChecker) {
-			c.hashes[1] = 77
+			c.states[1] = &firstState{node: 2}
 			m, err := kv.New(w.machineOptions())
 			if err == nil {
 				_, _, err = m.Apply(1, nil, nil)

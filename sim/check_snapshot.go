@@ -27,7 +27,7 @@ func (c *safetyChecker) checkSnapshotInstall(p *process, v *logView, mark cluste
 // checkSnapshotRestore verifies that a snapshot of m restores to the same state. It first abandons
 // any snapshot that the node is saving, which is harmless because the run is over.
 func (c *safetyChecker) checkSnapshotRestore(l *process, m *kv.Machine) {
-	want := m.StateHash()
+	want := statePartsOf(m)
 	for m.Frozen() {
 		if !m.Maintain(1<<20) && m.Frozen() {
 			m.Thaw()
@@ -46,9 +46,9 @@ func (c *safetyChecker) checkSnapshotRestore(l *process, m *kv.Machine) {
 		return
 	}
 	restored, _, err := r.Finish()
-	if err != nil || restored.StateHash() != want {
-		c.w.fail("restore", "a snapshot of n%d at index %d holds another state than it was taken from (%v)",
-			l.number, m.Applied(), err)
+	if wrong := describeDifference(want, restored, err); wrong != "" {
+		c.w.fail("restore", "a snapshot of n%d at index %d holds another state than it was taken from: %s",
+			l.number, m.Applied(), wrong)
 	}
 }
 

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"fmt"
+
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/internal/model"
@@ -49,27 +51,33 @@ func (c *safetyChecker) checkPartialApply(p *process, m *kv.Machine) {
 	}
 }
 
+// firstState is the state that the first node to apply an index had there.
+type firstState struct {
+	node  uint64
+	parts kv.StateParts
+}
+
 // checkState verifies that state machine m, which has applied the log up to index, equals that of
 // every other node at the same index, and the reference model. Of many keys it compares with the
 // model only those written since the previous index that was compared. checkFinalState compares
 // all.
 func (c *safetyChecker) checkState(p *process, m *kv.Machine, index uint64) {
-	hash := c.view(p).hasher.Hash(m)
-	c.w.emit(trace.Event{Kind: trace.Apply, Node: p.number, Numbers: numbers{index, hash}})
-	before, known := c.hashes[index]
-	if known && before == hash {
+	hasher := &c.view(p).hasher
+	c.w.emit(trace.Event{Kind: trace.Apply, Node: p.number, Numbers: numbers{index, hasher.Hash(m)}})
+	parts := hasher.Parts()
+	if first := c.states[index]; first != nil {
+		if part := parts.FirstDifference(&first.parts); part != "" {
+			c.failState(p, m, index, first.node, part)
+		}
 		return
 	}
-	if known {
-		c.w.fail("state", "n%d holds another state at index %d than another node held there", p.number, index)
-	}
-	c.hashes[index] = hash
+	c.states[index] = &firstState{p.number, parts}
 	wrong := ""
 	if len(c.model.Keys) <= fewKeys {
 		wrong = c.model.Diff(m, index)
 	} else {
 		from := index - 1
-		for from > 0 && c.hashes[from] == 0 {
+		for from > 0 && c.states[from] == nil {
 			from--
 		}
 		wrong = c.model.DiffSince(m, from, index)
@@ -77,6 +85,39 @@ func (c *safetyChecker) checkState(p *process, m *kv.Machine, index uint64) {
 	if wrong != "" {
 		c.w.fail("replay", "n%d has applied index %d: %s", p.number, index, wrong)
 	}
+}
+
+// failState reports that a part of p's state machine m differs from what node `first` had at that
+// index. The reference model knows the keys and some totals, and may add a detail.
+func (c *safetyChecker) failState(p *process, m *kv.Machine, index, first uint64, part string) {
+	other := fmt.Sprintf("that of n%d", first)
+	if first == p.number {
+		other = "its own earlier state there"
+	}
+	detail := ""
+	if wrong := c.model.Diff(m, index); wrong != "" {
+		detail = ": " + wrong
+	}
+	c.w.fail("state", "the state of n%d at index %d differs from %s in its %s%s", p.number, index, other, part, detail)
+}
+
+// describeDifference returns the text of err, or else names the first part in which two states
+// differ. It returns "" if they are equal.
+func describeDifference(want kv.StateParts, got *kv.Machine, err error) string {
+	if err != nil {
+		return err.Error()
+	}
+	parts := statePartsOf(got)
+	if part := want.FirstDifference(&parts); part != "" {
+		return "they differ in their " + part
+	}
+	return ""
+}
+
+func statePartsOf(m *kv.Machine) kv.StateParts {
+	var h kv.StateHasher
+	h.Hash(m)
+	return h.Parts()
 }
 
 // recordProposal counts a command that a node is asked to propose.

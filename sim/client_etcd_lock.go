@@ -159,7 +159,7 @@ func (k *etcdCall) checkWaiterWrite(ctx context.Context, c *kv.Command) func(err
 	p := k.server.p
 	if c.Txn != nil && len(c.Txn.Then) > 0 && c.Txn.Then[0].Kind == kv.OpDelete {
 		if k.deleteNanos >= etcdRequestNanos {
-			k.fail("it still tries to delete its key after %v", time.Duration(k.deleteNanos))
+			k.failBound("it still tries to delete its key after %v", time.Duration(k.deleteNanos))
 		}
 		k.deleteBegan = cmp.Or(k.deleteBegan, new(p.clock.now(p.w.now)))
 		return func(error) { k.deleteNanos = p.clock.now(p.w.now) - *k.deleteBegan }

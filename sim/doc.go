@@ -89,7 +89,8 @@
 //	unanswered         an idle node owes no event, progress, lock or response [etcd, watch]
 //	watch              a watcher gets each change once, in order [watch]
 //
-// A plan with plan.ClientChecks keeps only the checks that call World.failPromise.
+// A plan with plan.ClientChecks keeps only the checks that call World.failPromise. A failure counts
+// as a broken guarantee, unless its name is in boundChecks or the check calls World.failBound.
 //
 // The other files report errors that no fault explains: [backup, bounds, codec, command, disk,
 // etcd, fatal, forward, founding, handshake, identity, plan, range, release, reply, runaway,

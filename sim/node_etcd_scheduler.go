@@ -104,7 +104,7 @@ func (s *etcdServer) Await(poll func() bool) {
 func (s *etcdServer) WithTimeout(ctx context.Context, d time.Duration) (context.Context, context.CancelFunc) {
 	k := s.call
 	if !k.Disturbed && (k.isLockCall() || k.method == "Observe") {
-		k.fail("it pauses for %v, although none of its steps has failed", d)
+		k.failBound("it pauses for %v, although none of its steps has failed", d)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	k.pending++

@@ -23,6 +23,9 @@ func (p *process) startWrite() {
 	if sync {
 		latency = p.random.Between(int64(d.SyncMin), int64(d.SyncMax)) + p.disk.slowness(bytes)
 	}
+	if p.w.isTraced() {
+		p.emitWriteBegin(sync)
+	}
 	p.disk.writeBegan = p.w.now + p.cpuWait()
 	p.after(p.cpuWait()+latency, onWriteDone, nil)
 }

@@ -51,6 +51,7 @@ func (p *process) emitStep(events []cluster.Event, effects *replica.Effects) {
 		}
 		t.emitInputs(p, events)
 		t.emitEffects(p, effects)
+		p.w.eventLog.notes.emitCompaction(p)
 	}
 	p.emitState()
 }

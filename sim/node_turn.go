@@ -94,7 +94,12 @@ func onTurn(w *World, ev *event) {
 	w.promptness.noteTurn(p)
 	p.replica.Turn(p.clock.now(w.now), p.clock.wall(w.now), &p.batch)
 	for events := p.replica.Next(); events != nil; events = p.replica.Next() {
-		if !p.step(events) {
+		if w.isTraced() {
+			w.eventLog.notes.beginStep(p, events)
+		}
+		isAlive := p.step(events)
+		w.eventLog.notes.endStep()
+		if !isAlive {
 			return
 		}
 	}

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"runtime"
 	"sync"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -22,6 +23,9 @@ type Failure struct {
 	// Contradiction is the kind of contradiction that the linearizability checker found, if that
 	// check failed.
 	Contradiction string
+	// MissedBound is set if the run has exceeded a check's bound on time, work or space. Otherwise
+	// it has broken a guarantee.
+	MissedBound bool
 }
 
 // Error returns the kind and the message.
@@ -44,6 +48,7 @@ type Result struct {
 	Outcomes   map[string]int // operations, counted by outcome
 	Faults     map[string]int // injected faults, counted by kind
 	Probes     map[string]int // reached probes, counted by name
+	Unchecked  map[string]int // how often a check has excused itself, by what it did not check
 	History    *history.History
 	Steps      int // the steps of all nodes
 	// Porcupine is its opinion on the history's verdict. It is empty if there is none: the run
@@ -110,12 +115,13 @@ type World struct {
 	nudges int
 
 	failure     *Failure
-	undecided   string   // see Result
-	caveats     []string // see Result
-	probeCounts []int    // by probe
-	healed      bool     // the phase with faults is over
-	silent      bool     // the clients' requests are dropped; see plan.Plan.Silence
-	finished    bool     // the run is over
+	undecided   string         // see Result
+	caveats     []string       // see Result
+	unchecked   map[string]int // see Result
+	probeCounts []int          // by probe
+	healed      bool           // the phase with faults is over
+	silent      bool           // the clients' requests are dropped; see plan.Plan.Silence
+	finished    bool           // the run is over
 }
 
 // runMu serializes runs, because they share crypto/rand.Reader and cachedBuffers.
@@ -159,6 +165,7 @@ func Run(p *plan.Plan, o Options) Result {
 	panicking := true
 	defer func() {
 		if panicking && o.Lost != nil {
+			w.emitFailingStep()
 			w.history.h.Sort()
 			if w.checksOnlyClients() {
 				w.checkLinearizability()
@@ -183,7 +190,7 @@ func Run(p *plan.Plan, o Options) Result {
 
 func newWorld(p *plan.Plan, o Options) *World {
 	w := &World{plan: p, probeCounts: make([]int, len(probes)), reported: map[sentReport]promise{}}
-	w.caveats = p.Relaxations()
+	w.caveats, w.unchecked = p.Relaxations(), map[string]int{}
 	w.meter.init(w)
 	w.eventLog.init(&o)
 	w.network.init(w)
@@ -244,6 +251,10 @@ func (w *World) start() {
 // stopEvery is the number of events between two calls of Options.Stop.
 const stopEvery = 1024
 
+// breakAt is set only by a debugger, which then stops before the first event at that simulated
+// time; see docs/simulator.md. A conditional breakpoint would take milliseconds for each event.
+var breakAt int64
+
 // run is the event loop. It returns at the first failure, at the end of the run, when Options.Stop
 // asks for it, or at the simulated time given by the parameter until, if that is not 0.
 func (w *World) run(until int64) {
@@ -267,6 +278,10 @@ func (w *World) run(until int64) {
 		if len(w.queue.heap) > stormEvents && w.checksOnlyClients() {
 			w.fail("runaway", "more than %d events were due within milliseconds", stormEvents)
 			return
+		}
+		if breakAt != 0 && w.now >= breakAt {
+			breakAt = 0
+			runtime.Breakpoint()
 		}
 		ev.handler(w, ev)
 		w.running = nil
@@ -352,7 +367,7 @@ func (w *World) buildResult() Result {
 		w.undecided = ""
 	}
 	return Result{
-		Undecided: w.undecided, Caveats: w.caveats, Figures: w.meter.figures(),
+		Undecided: w.undecided, Caveats: w.caveats, Unchecked: w.unchecked, Figures: w.meter.figures(),
 		Failure: w.failure, TraceHash: w.eventLog.hash.Sum(), Events: w.events, Simulated: w.now,
 		Operations: len(h.Operations), Outcomes: w.history.outcomes, Faults: w.faults.injected,
 		Probes: w.reachedByName(), History: h, Steps: w.nodeSteps, Porcupine: w.history.porcupine,

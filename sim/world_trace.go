@@ -21,6 +21,7 @@ type eventLog struct {
 	clients  int
 	requests uint64
 	steps    stepTracer
+	notes    nodeNotes
 }
 
 func (t *eventLog) init(o *Options) {
@@ -96,6 +97,8 @@ func (w *World) emitMessage(kind trace.Kind, node, peer uint64, k *packet, m *ra
 	text := ""
 	if m.GetReject() {
 		text = "(rejected)"
+	} else if w.isTraced() {
+		text = w.eventLog.notes.describeRound(m)
 	}
 	w.emit(trace.Event{Kind: kind, Node: node, Peer: peer, What: messageNames[k.kind], Text: text,
 		Numbers: numbers{m.GetTerm(), m.GetIndex(), uint64(len(m.GetEntries())), m.GetCommit(), k.number, k.hash}})

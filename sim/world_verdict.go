@@ -26,6 +26,21 @@ func (w *World) fail(kind, format string, args ...any) {
 	}
 }
 
+// boundChecks verify bounds on time, work or space, and no guarantee.
+var boundChecks = []string{
+	"bounds", "bystander", "catch-up", "economy", "liveness", "load", "memory", "overload", "promptness",
+	"readiness", "runaway", "service", "slowness", "stall", "transferee",
+}
+
+// failBound is fail for a missed bound, in a check that also verifies guarantees.
+func (w *World) failBound(kind, format string, args ...any) {
+	before := w.failure
+	w.fail(kind, format, args...)
+	if w.failure != before {
+		w.failure.MissedBound = true
+	}
+}
+
 // checksWithoutModel compare only what clients have seen, so they need no committed log.
 var checksWithoutModel = []string{"fence", "linearizability", "lock", "plan", "request key", "user"}
 
@@ -43,6 +58,8 @@ func (w *World) recordFailure(kind, format string, args ...any) {
 	isOn := !w.contradictions.lost || kind == "contradiction" || kind == "fatal" || kind == "start"
 	if w.failure == nil && isOn {
 		w.failure = &Failure{Kind: kind, Message: w.nameSuccessors(fmt.Sprintf(format, args...)), At: w.now}
+		w.failure.MissedBound = slices.Contains(boundChecks, kind)
+		w.emitFailingStep()
 		w.emit(trace.Event{Kind: trace.Fail, What: kind, Text: w.failure.Message})
 	}
 }

@@ -25,6 +25,7 @@ checks: %s
 func TestDriftBeyondTheAssumptions(t *testing.T) {
 	r := runText(t, fmt.Sprintf(slowLeaderClock, true, "all"))
 	require.Equal(t, "lease", r.Failure.Kind)
+	require.False(t, r.Failure.MissedBound)
 	require.True(t, r.Figures.Partial)
 
 	r = runText(t, fmt.Sprintf(slowLeaderClock, true, "clients"))
@@ -40,7 +41,9 @@ func TestDriftBeyondTheAssumptions(t *testing.T) {
 
 func TestARunThatNeverSettlesIsUndecidedAndEndsOnTime(t *testing.T) {
 	const unstable = "node: {tick: 1ms}\nnetwork: {latency_min: 30ms, latency_max: 30ms}\nsafety: 1s\nliveness: 1s\n"
-	require.Equal(t, "liveness", runText(t, unstable).Failure.Kind)
+	f := runText(t, unstable).Failure
+	require.Equal(t, "liveness", f.Kind)
+	require.True(t, f.MissedBound)
 	r := runText(t, unstable+"checks: clients")
 	require.Nil(t, r.Failure)
 	require.NotEmpty(t, r.Undecided)
@@ -117,4 +120,24 @@ func TestNoFaultIsWeakenedWithoutAWord(t *testing.T) {
 		require.Len(t, r.Caveats, 1, faults)
 		require.Contains(t, r.Caveats[0], want)
 	}
+}
+
+func TestOnlyTheFirstFailureDecidesTheCategory(t *testing.T) {
+	w := &World{plan: &plan.Plan{}}
+	w.failBound("lease", "late")
+	require.True(t, w.failure.MissedBound)
+
+	w = &World{plan: &plan.Plan{}}
+	w.fail("lease", "early")
+	w.failBound("lease", "late")
+	require.False(t, w.failure.MissedBound)
+}
+
+func TestChecksThatExcuseThemselvesAreCounted(t *testing.T) {
+	const calm = "nodes: 3\nsafety: 30s\nfaults: []\n"
+	require.Empty(t, runText(t, calm).Unchecked)
+	require.Positive(t, runText(t, calm+"node: {message_bytes: 200}").Unchecked["catch-up"])
+	r := runText(t, calm+"node: {pending: 1}\nworkload: {rate: 200}")
+	require.Nil(t, r.Failure)
+	require.Positive(t, r.Unchecked["refusal as overloaded"])
 }

@@ -81,7 +81,9 @@ type Result struct {
 	EtcdCheck    *verdict.Result // check of the history in etcd's format; nil if there is none
 
 	// Failures describes the violations. Unchecked gives the reasons why the run was inconclusive.
-	Failures  []string
+	Failures []string
+	// Timeouts lists those Failures which say that the store did not serve in time.
+	Timeouts  []string
 	Unchecked []string
 	Violation *Violation // of linearizability, or nil; Failures has its String
 	// StartupOutput has lines that quote the nodes that exited, if the cluster never served.

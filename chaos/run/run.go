@@ -205,6 +205,9 @@ func (r *run) failLiveness(ctx context.Context, err error) {
 		return
 	}
 	r.fail("%v", err)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.result.Timeouts = append(r.result.Timeouts, err.Error())
 }
 
 func (r *run) setPhase(name string) {

@@ -88,16 +88,16 @@ func (c *Collector) Add(variant int, r *fleet.Report) error {
 	v, f := c.variants[variant], &r.Figures
 	v.Runs++
 	v.traceHash += r.TraceHash
-	verdict, check, message := VerdictOf(r, v.Relaxed), "", r.Undecided
+	verdict, check, message, category := VerdictOf(r, v.Relaxed), "", r.Undecided, ""
 	if r.Failure != nil {
-		check, message = r.Failure.Kind, r.Failure.Message
+		check, message, category = r.Failure.Kind, r.Failure.Message, r.Failure.Category()
 		v.Failed++
 		v.failures[check]++
 	} else if verdict == Undecided {
 		v.Undecided++
 	}
 	if (verdict == Failed || verdict == Undecided) && len(v.Problems) < problemsMax {
-		v.Problems = append(v.Problems, Problem{r.Seed, verdict, check, message, v.replay(r.Seed)})
+		v.Problems = append(v.Problems, Problem{r.Seed, verdict, check, message, v.replay(r.Seed), category})
 	}
 	row := []string{asText(v.Name), strconv.FormatUint(r.Seed, 10), verdict, check, string(f.Failover.Outcome)}
 	caveats, isMeasured := r.Caveats, r.Events > 0

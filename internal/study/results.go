@@ -84,6 +84,8 @@ type Problem struct {
 	Check   string `json:"kind,omitempty"`
 	Message string `json:"message"`
 	Replay  string `json:"replay"`
+	// Category is that of a failure; see fleet.Failure.Category.
+	Category string `json:"category,omitempty"`
 }
 
 // Decode parses the JSON of a study.

@@ -117,7 +117,7 @@ func viewOf(c Checked) (view, pageData) {
 	p.Standing, p.Word, p.Lead = headline(c)
 	if c.RunFailure != "" && p.Standing != page.Bad {
 		p.History = "The clients' history shows no violation. " + p.Word + ": " + p.Lead
-		p.Standing, p.Word, p.Lead = page.Bad, runName(c.History)+" failed", human.Clean(c.RunFailure)
+		p.Standing, p.Word, p.Lead = page.Bad, runName(c)+" failed", human.Clean(c.RunFailure)
 	}
 	p.Commands = commands(c)
 	start := StartTime(c.History)
@@ -197,9 +197,9 @@ func headline(c Checked) (standing page.Standing, word, lead string) {
 	return page.Good, "Linearizable", lead
 }
 
-func runName(h *history.History) string {
-	if h.Origin.HasSeed {
-		return fmt.Sprintf("Seed %d", h.Origin.Seed)
+func runName(c Checked) string {
+	if o := &c.History.Origin; o.HasSeed && c.RunName == "" {
+		return fmt.Sprintf("Seed %d", o.Seed)
 	}
 	return "The run"
 }
@@ -285,7 +285,9 @@ func facts(c Checked) []fact {
 		list = append(list, fact{Name: "Search steps", Value: human.Thousands(steps)})
 	}
 	list = append(list, fact{Name: "Store", Value: human.Clean(cmp.Or(o.Store, "unknown"))})
-	if o.HasSeed {
+	if c.RunName != "" {
+		list = append(list, fact{Name: "Run", Value: human.Clean(c.RunName)})
+	} else if o.HasSeed {
 		list = append(list, fact{Name: "Seed", Value: strconv.FormatUint(o.Seed, 10), Code: true})
 	}
 	list = append(list, revisionsFact(o.Revisions))

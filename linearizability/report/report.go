@@ -38,6 +38,8 @@ type Checked struct {
 	RunFailure, RunPage string
 	// RunNotes are facts about that test which a page shows next to the verdict.
 	RunNotes []string
+	// RunName, if not empty, names that test's run on a page, instead of the history's seed.
+	RunName string
 }
 
 // Error reports a result that does not match its history. Nothing was written.

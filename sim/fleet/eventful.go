@@ -11,12 +11,16 @@ import (
 // eventfulName is the directory for the run that Summary.Eventful returns.
 const eventfulName = "eventful"
 
-// eventfulProbes are the situations that a timeline should show besides faults.
-var eventfulProbes = []string{"leader lost with requests open", "two leaders of different terms", "snapshot received"}
+// leaderChangeProbe is reached when calls meet a change of the leader.
+const leaderChangeProbe = "leader lost with requests open"
 
-// Eventful returns the passing run whose timeline shows most of these: a crash, a partition,
-// changes of the leader, and a snapshot. Among equals it is the one with the fewest faults, which
-// is the easiest to read. It is nil if no run has passed. dir is "" unless the run was saved.
+// eventfulProbes are the situations that a timeline should show besides faults.
+var eventfulProbes = []string{leaderChangeProbe, "two leaders of different terms", "snapshot received"}
+
+// Eventful returns a passing run to show: if possible, one of a random plan in which calls meet a
+// change of the leader. Of those it takes the run with most of these: a crash, a partition, two
+// leaders, and a snapshot. Among equals it takes the one with the fewest faults, which is the
+// easiest to read. It is nil if no run has passed. dir is "" unless the run was saved.
 func (s *Summary) Eventful() (r *Report, dir string) { return s.eventful, s.eventfulDir }
 
 // isMoreEventful reports whether Summary.Eventful prefers a to b, which may be nil.
@@ -24,7 +28,11 @@ func isMoreEventful(a, b *Report) bool {
 	if b == nil {
 		return true
 	}
+	if a.HasLoad != b.HasLoad { // the faults of a plan with load follow a script
+		return b.HasLoad
+	}
 	return cmp.Or(
+		cmp.Compare(min(1, a.Probes[leaderChangeProbe]), min(1, b.Probes[leaderChangeProbe])),
 		cmp.Compare(eventfulness(a), eventfulness(b)),
 		cmp.Compare(faultCount(b), faultCount(a)),
 		cmp.Compare(b.Events, a.Events),

@@ -41,3 +41,13 @@ func TestAFailedJobSavesAnEventfulSeedToo(t *testing.T) {
 	require.EqualValues(t, 1, r.Seed)
 	require.Equal(t, filepath.Join(j.Dir, eventfulName), dir)
 }
+
+func TestTheEventfulSeedIsARandomPlanWhoseCallsMeetANewLeader(t *testing.T) {
+	both, change := map[string]int{"crash": 1, "isolate": 1}, map[string]int{leaderChangeProbe: 1}
+	s := newSummary(&Job{})
+	s.add(Report{Seed: 1, Faults: both, Probes: change, HasLoad: true})
+	s.add(Report{Seed: 2, Faults: both})
+	s.add(Report{Seed: 3, Faults: map[string]int{"pause": 9}, Probes: change})
+	r, _ := s.Eventful()
+	require.EqualValues(t, 3, r.Seed)
+}

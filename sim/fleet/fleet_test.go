@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -28,6 +29,9 @@ const exitsVariable = "LOCKSTEP_FLEET_TEST_EXITS"
 func TestMain(m *testing.M) {
 	if os.Getenv(WorkerVariable) == "" {
 		os.Exit(m.Run())
+	}
+	if os.Getenv(runnerVariable) == "prints" {
+		fmt.Print("as an init function would, without a newline")
 	}
 	if err := Serve(os.Stdin, os.Stdout, runners[os.Getenv(runnerVariable)]); err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -75,6 +79,20 @@ var runners = map[string]Runner{
 		time.Sleep(20 * time.Millisecond)
 		return passingRunner(l)
 	},
+	"prints": func(l Task) (Report, error) {
+		for _, out := range []*os.File{os.Stdout, os.Stderr} {
+			fmt.Fprintln(out, "panic: only printed")
+			fmt.Fprint(out, strings.Repeat("{}\n", stderrBytesMax), strings.Repeat("x", 2*stderrBytesMax))
+		}
+		switch l.Seed {
+		case 2:
+			go func() { panic("elsewhere") }()
+			select {}
+		case 3:
+			log.New(os.Stderr, "\n", 0).Fatal("giving up")
+		}
+		return passingRunner(l)
+	},
 	// Each way in which a run can fail, at a seed of its own.
 	"hostile": func(l Task) (Report, error) {
 		switch l.Seed {
@@ -93,7 +111,7 @@ var runners = map[string]Runner{
 		case 9:
 			os.Exit(3)
 		case 11:
-			fmt.Println("this is no answer")
+			fmt.Println(answerPrefix + "this is no answer")
 		case 13:
 			go func() { panic("elsewhere") }()
 			select {}
@@ -241,6 +259,24 @@ func TestEveryFailureIsToldAndTheRunGoesOn(t *testing.T) {
 		want[i].Replay = fmt.Sprint("replay ", want[i].Seed)
 	}
 	require.Equal(t, want, s.Failures)
+}
+
+func TestPrintStatementsFailNoRunAndHideNoCrash(t *testing.T) {
+	s := run(t, jobOf("prints", 5, 1))
+	require.EqualValues(t, 5, s.Seeds)
+	require.Len(t, s.Failures, 2)
+	require.Equal(t, "the process exited during the run: panic: elsewhere", s.Failures[0].Message)
+	require.Equal(t, "the process exited during the run: exit status 1, after it printed: giving up",
+		s.Failures[1].Message)
+}
+
+func TestAFailureHasACategory(t *testing.T) {
+	for f, want := range map[Failure]string{
+		{Kind: "state"}: "guarantee", {Kind: Panic}: "guarantee", {Kind: "lease", MissedBound: true}: "bound",
+		{Kind: Hang}: "bound", {Kind: BadPlan}: "",
+	} {
+		require.Equal(t, want, f.Category(), f.Kind)
+	}
 }
 
 func TestFailFastStartsNoSeedAfterAFailure(t *testing.T) {
@@ -409,7 +445,7 @@ func TestAWorkerThatCannotStart(t *testing.T) {
 	j := jobOf("ok", 5, 2)
 	j.Worker = func() *exec.Cmd { return exec.Command("/bin/sh", "-c", "echo no paper >&2") }
 	_, err := Run(context.Background(), j)
-	require.EqualError(t, err, "a worker can't start: no paper")
+	require.EqualError(t, err, "a worker can't start: exit status 0, after it printed: no paper")
 	j.Worker = func() *exec.Cmd { return exec.Command("/nowhere/lockstep") }
 	_, err = Run(context.Background(), j)
 	require.ErrorContains(t, err, "a worker can't start")

@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -67,6 +69,9 @@ type Recording struct {
 	Version string
 	// Note is a comment for the first line of the plan, if File is empty.
 	Note string
+	// Title names the run on its pages. If it is empty, the plan's seed does, which is right only
+	// if that seed draws the plan.
+	Title string
 	// Divergence, if not empty, is how two earlier runs of the plan differed. The saved pages then
 	// show that failure, even if this run passes.
 	Divergence string
@@ -178,14 +183,17 @@ func (r *Recording) reclaim(t *traceFile) error {
 
 func (r *Recording) timelineInput(h *history.History, result *Report, events *timeline.Collector) *timeline.Input {
 	in := &timeline.Input{
-		Title: fmt.Sprintf("seed %d", r.Plan.Seed), Plan: r.Plan, Events: events.Events(), Missing: events.Missing(),
+		Title: cmp.Or(r.Title, fmt.Sprintf("seed %d", r.Plan.Seed)),
+		Plan:  r.Plan, Events: events.Events(), Missing: events.Missing(),
 		History: h, Replay: r.Replay, Version: r.Version, TraceHash: Hash(result.TraceHash),
 		Undecided: result.Undecided, Caveats: result.Caveats,
 	}
 	if f := result.Failure; f != nil {
 		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}
+		in.Category = f.Category()
 	} else if r.Divergence != "" {
 		in.Failure = &timeline.Failure{Kind: Determinism, Message: r.Divergence, At: result.Simulated}
+		in.Category = failure.Guarantee
 	}
 	return in
 }
@@ -221,7 +229,9 @@ func (r *Recording) writeHistory(h *history.History, in *timeline.Input) error {
 		return err
 	}
 	h.Origin.File = HistoryName
-	checked := report.Checked{History: h, Command: r.Check, RunPage: LanesName, RunNotes: r.Plan.Relaxations()}
+	checked := report.Checked{
+		History: h, Command: r.Check, RunPage: LanesName, RunNotes: r.Plan.Relaxations(), RunName: r.Title,
+	}
 	if f := in.Failure; f != nil {
 		checked.RunFailure = fmt.Sprintf("The check “%s” reports: %s.", f.Kind, f.Message)
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim"
 )
@@ -32,6 +33,20 @@ type Failure struct {
 	Contradiction string `json:"contradiction,omitempty"`
 	// Detail is the stack of a panic, or the standard error of a worker that exited.
 	Detail string `json:"detail,omitempty"`
+	// MissedBound is that of sim.Failure.
+	MissedBound bool `json:"missed_bound,omitempty"`
+}
+
+// Category returns "bound" if the run has missed a bound on time or work, and "guarantee" if it has
+// broken a guarantee. It returns "" for a plan that can't run.
+func (f *Failure) Category() string {
+	switch {
+	case f.Kind == BadPlan:
+		return ""
+	case f.MissedBound, f.Kind == Hang:
+		return failure.Bound
+	}
+	return failure.Guarantee
 }
 
 // Hit records the time and the victim of an injected fault.
@@ -54,6 +69,7 @@ type Report struct {
 	Outcomes   map[string]int       `json:"outcomes,omitempty"`
 	Faults     map[string]int       `json:"faults,omitempty"`
 	Probes     map[string]int       `json:"probes,omitempty"`
+	Unchecked  map[string]int       `json:"unchecked,omitempty"`
 	Porcupine  verdict.Confirmation `json:"porcupine,omitempty"`
 	// Nanoseconds is the real time that the run took.
 	Nanoseconds int64 `json:"nanoseconds"`
@@ -69,6 +85,8 @@ type Report struct {
 	Figures   sim.Figures `json:"figures,omitzero"`
 	// Panicked describes a panic in a run with plan.ClientChecks, in which a panic is no Failure.
 	Panicked *Failure `json:"panicked,omitempty"`
+	// HasLoad is set if the plan has steady load.
+	HasLoad bool `json:"has_load,omitempty"`
 	// Twice is set if the function Run ran the seed a second time to check determinism.
 	Twice bool `json:"-"`
 	// Stopped is set if Recording.Stop ended the run.

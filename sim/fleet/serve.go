@@ -17,6 +17,13 @@ import (
 // The protocol between parent and worker is one JSON object per line. The worker first writes a
 // hello. It then writes an answer to its standard output for each Task on its standard input. At
 // the end of its input it exits at once, because its parent has died or does not need it.
+//
+// The code under test may print to the same output. So the worker begins a new line for each
+// object, and the parent skips the lines that begin with neither of these prefixes.
+const (
+	helloPrefix  = `{"ready":`
+	answerPrefix = `{"report":{"seed":`
+)
 
 // hello is the first line of a worker.
 type hello struct {
@@ -55,13 +62,22 @@ func Serve(in io.Reader, out io.Writer, runner Runner) error {
 			bytes>>20, heapBytesMax>>20)
 		os.Exit(1)
 	})
-	w := json.NewEncoder(out)
-	if err := w.Encode(hello{Ready: true}); err != nil {
+	if err := writeObject(out, hello{Ready: true}); err != nil {
 		return err
 	}
 	tasks, failed := make(chan Task), make(chan error, 1)
-	go func() { failed <- answerAll(tasks, w, runner) }()
+	go func() { failed <- answerAll(tasks, out, runner) }()
 	return readTasks(in, tasks, failed)
+}
+
+// writeObject writes v on a line of its own. It uses one call, so that no other goroutine can print
+// in between.
+func writeObject(out io.Writer, v any) error {
+	text, err := json.Marshal(v)
+	if err == nil {
+		_, err = fmt.Fprintf(out, "\n%s\n", text)
+	}
+	return err
 }
 
 // readTasks passes the decoded tasks on. It keeps reading during a run, so that it notices the end
@@ -83,7 +99,7 @@ func readTasks(in io.Reader, tasks chan<- Task, failed <-chan error) error {
 	}
 }
 
-func answerAll(tasks <-chan Task, w *json.Encoder, runner Runner) error {
+func answerAll(tasks <-chan Task, out io.Writer, runner Runner) error {
 	for task := range tasks {
 		before := cpuTime()
 		r, err := runner(task)
@@ -92,7 +108,7 @@ func answerAll(tasks <-chan Task, w *json.Encoder, runner Runner) error {
 		if err != nil {
 			a.Error = err.Error()
 		}
-		if err := w.Encode(a); err != nil {
+		if err := writeObject(out, a); err != nil {
 			return err
 		}
 	}

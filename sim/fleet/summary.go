@@ -48,6 +48,7 @@ type Summary struct {
 	Outcomes    map[string]int
 	Faults      map[string]int
 	Probes      map[string]int
+	Unchecked   map[string]int // see sim.Result
 	Porcupine   verdict.Tally
 	Failures    []Found // sorted by seed
 	last        Report  // of the highest seed
@@ -58,7 +59,7 @@ type Summary struct {
 func newSummary(job *Job) *Summary {
 	return &Summary{
 		From: job.From, Profile: job.Profile, Workers: job.Workers, Outcomes: map[string]int{},
-		Faults: map[string]int{}, Probes: map[string]int{},
+		Faults: map[string]int{}, Probes: map[string]int{}, Unchecked: map[string]int{},
 	}
 }
 
@@ -85,6 +86,7 @@ func (s *Summary) add(r Report) {
 	s.Injected += addCounts(s.Faults, r.Faults)
 	addCounts(s.Outcomes, r.Outcomes)
 	addCounts(s.Probes, r.Probes)
+	addCounts(s.Unchecked, r.Unchecked)
 	s.Porcupine.Add(r.Seed, r.Porcupine)
 	if took := time.Duration(r.Nanoseconds); took > s.SlowestTime {
 		s.Slowest, s.SlowestTime = r.Seed, took

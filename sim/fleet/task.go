@@ -39,6 +39,8 @@ type Task struct {
 	Check string `json:"check,omitempty"`
 	// Note is a comment for the first line of the saved plan.
 	Note string `json:"note,omitempty"`
+	// Title names the run on its pages; see Recording.
+	Title string `json:"title,omitempty"`
 	// Divergence is how two earlier runs of the task differed; see Recording.
 	Divergence string `json:"divergence,omitempty"`
 }
@@ -59,7 +61,7 @@ func (s Simulator) RunSeed(task Task) (Report, error) {
 	if task.Keep != "" {
 		return (&Recording{
 			Plan: p, Dir: task.Keep, Replay: task.Replay, Version: task.Version, Note: task.Note, Check: task.Check,
-			Reseed: task.Reseed, Simulator: s, Divergence: task.Divergence,
+			Reseed: task.Reseed, Simulator: s, Divergence: task.Divergence, Title: task.Title,
 		}).Run()
 	}
 	o := sim.Options{Reseed: task.Reseed}
@@ -111,6 +113,7 @@ func (s Simulator) simulate(p *plan.Plan, o sim.Options) (r Report, h *history.H
 			}
 		}
 		r.Seed, r.Nanoseconds = p.Seed, time.Since(started).Nanoseconds()
+		r.HasLoad = p.Load != plan.Load{}
 	}()
 	if s == nil {
 		s = sim.Run
@@ -124,9 +127,12 @@ func reportOf(result *sim.Result) Report {
 		TraceHash: result.TraceHash, Events: result.Events, Simulated: result.Simulated, Operations: result.Operations,
 		Steps: result.Steps, Outcomes: result.Outcomes, Faults: result.Faults, Probes: result.Probes,
 		Porcupine: result.Porcupine, Undecided: result.Undecided, Caveats: result.Caveats, Figures: result.Figures,
+		Unchecked: result.Unchecked,
 	}
 	if f := result.Failure; f != nil {
-		r.Failure = &Failure{Kind: f.Kind, Message: f.Message, At: f.At, Contradiction: f.Contradiction}
+		r.Failure = &Failure{
+			Kind: f.Kind, Message: f.Message, At: f.At, Contradiction: f.Contradiction, MissedBound: f.MissedBound,
+		}
 	}
 	return r
 }

@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"bufio"
 	"context"
 	"encoding/json"
 	"errors"
@@ -52,7 +53,7 @@ type workerProcess struct {
 	answers chan answer // closed after the last answer
 	ready   chan struct{}
 	garbled bool // the output was not an answer; valid once answers is closed
-	stderr  headBuffer
+	stderr  crashBuffer
 	exitErr error
 }
 
@@ -121,18 +122,18 @@ func (p *workerSlot) start() (*workerProcess, error) {
 	return nil, fmt.Errorf("a worker can't start: %s", w.exitReason())
 }
 
-// readAnswers forwards the worker's answers until its output ends or is malformed.
+// readAnswers forwards the worker's answers until its output ends or an answer is malformed.
 func (w *workerProcess) readAnswers(out io.Reader) {
 	defer close(w.answers)
-	d := json.NewDecoder(out)
+	lines := bufio.NewReader(out)
 	var h hello
-	if d.Decode(&h) != nil || !h.Ready {
+	if readObject(lines, helloPrefix, &h) != nil || !h.Ready {
 		return
 	}
 	close(w.ready)
 	for {
 		var a answer
-		if err := d.Decode(&a); err != nil {
+		if err := readObject(lines, answerPrefix, &a); err != nil {
 			w.garbled = !errors.Is(err, io.EOF)
 			return
 		}
@@ -229,34 +230,18 @@ func (w *workerProcess) cpu() time.Duration {
 	return state.UserTime() + state.SystemTime()
 }
 
-// exitReason returns why the process exited: the runtime's panic or fatal error, or else the first
-// line of its standard error, or else its exit status.
+// exitReason returns why the process exited: the runtime's panic or fatal error, or else its exit
+// status with the last line of its standard error.
 func (w *workerProcess) exitReason() string {
-	text := w.stderr.String()
-	for line := range strings.Lines(text) {
-		if strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ") {
-			return strings.TrimSpace(line)
-		}
-	}
-	if line := firstLine(text); line != "" {
+	text := strings.TrimSpace(w.stderr.String())
+	if line := crashLine.FindString(text); line != "" {
 		return line
 	}
 	if w.garbled {
 		return "it wrote something that is no answer"
 	}
-	return w.exitErr.Error()
+	if text == "" {
+		return w.exitErr.Error()
+	}
+	return fmt.Sprintf("%v, after it printed: %s", w.exitErr, text[strings.LastIndexByte(text, '\n')+1:])
 }
-
-// stderrBytesMax is how much of the beginning of a worker's standard error is kept. The cause of a
-// crash is printed first.
-const stderrBytesMax = 64 << 10
-
-// headBuffer keeps the first bytes written to it. It may be read only after the process has exited.
-type headBuffer struct{ text []byte }
-
-func (b *headBuffer) Write(p []byte) (int, error) {
-	b.text = append(b.text, p[:min(len(p), stderrBytesMax-len(b.text))]...)
-	return len(p), nil
-}
-
-func (b *headBuffer) String() string { return string(b.text) }

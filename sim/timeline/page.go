@@ -8,6 +8,7 @@ import (
 	"io"
 	"strconv"
 
+	failures "github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
@@ -18,6 +19,7 @@ import (
 const (
 	durabilityCheck      = "durability"
 	linearizabilityCheck = "linearizability"
+	readCheck            = "read"
 	userCheck            = "user"
 )
 
@@ -41,7 +43,7 @@ var (
 // view holds what the HTML template shows without running a script.
 type view struct {
 	Title, Word, Message, At string
-	Headline                 string
+	Headline, Category       string
 	Standing                 page.Standing
 	Story                    []storyLine
 	Facts                    []fact
@@ -106,7 +108,7 @@ func viewOf(in *Input, r *record) view {
 	default:
 		v.Headline = "The check “" + v.Word + "” failed"
 	}
-	v.Caveats = in.Caveats
+	v.Caveats, v.Category = in.Caveats, failures.Describe(in.Category)
 	for _, s := range r.Story {
 		v.Story = append(v.Story, storyLine{seconds(s.At), s.Text})
 	}

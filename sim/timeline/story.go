@@ -10,7 +10,7 @@ import (
 )
 
 // sentencesMax bounds a story, without its closing sentence.
-const sentencesMax = 8
+const sentencesMax = 9
 
 // stallChecks fail after a wait, so that the step in which they fail explains nothing.
 var stallChecks = []string{"liveness", "promptness", "service", "stall"}
@@ -77,8 +77,10 @@ func (b *storyBuilder) selectSentences() []Sentence {
 	requests := b.latest(sentencesMax, b.ifRelated(b.requestSentence))
 	faults := b.faultSentences()
 	processes := append(b.latest(2, b.ifRelated(b.processSentence)), b.latest(3, b.processSentence)...)
-	var lastStep, snapshots, members, work []Sentence
-	final := b.before(len(b.events), func(e *trace.Event) bool { return e.Kind == trace.Log && e.Client == 0 })
+	var deciding, lastStep, snapshots, members, work []Sentence
+	final := b.before(len(b.events), func(e *trace.Event) bool {
+		return e.Kind == trace.Log && e.Client == 0 && e.Node == 0
+	})
 	switch {
 	case b.isSelfContained():
 	case b.ofHistory:
@@ -90,6 +92,7 @@ func (b *storyBuilder) selectSentences() []Sentence {
 			requests = nil
 		}
 	default:
+		deciding = b.decidingSentences()
 		lastStep, snapshots = b.lastStepSentences(), b.latest(2, b.snapshotSentence)
 		members, work = b.latest(2, b.memberChangeSentence), b.latest(3, b.recentWorkSentence)
 	}
@@ -101,7 +104,8 @@ func (b *storyBuilder) selectSentences() []Sentence {
 	roles := b.latest(3, func(i int) *Sentence { return b.roleSentence(i, begin) })
 
 	turns := [][]Sentence{
-		requests, faults, processes, lastStep, roles, requests, faults, snapshots, members, lastStep, work,
+		deciding, deciding, requests, faults, processes, lastStep, roles, deciding, requests, faults,
+		snapshots, members, lastStep, work,
 	}
 	story := []Sentence{}
 	isNew := func(s Sentence) bool {

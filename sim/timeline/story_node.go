@@ -151,7 +151,7 @@ func (b *storyBuilder) lastStepSentences() (list []Sentence) {
 	disk := b.before(last+1, func(e *trace.Event) bool { return e.Kind == trace.Disk && e.Node == node })
 	endsAtDisk := disk >= 0 && b.events[disk].At == now && b.events[last].Kind == trace.Crash
 	if b.in.Failure.Kind == durabilityCheck || endsAtDisk {
-		add(trace.Disk, 0, "%s last asks its disk to %s", func(e *trace.Event) string {
+		add(trace.Disk, 0, "the last disk operations that %s has completed: %s", func(e *trace.Event) string {
 			// An open segment is traced under its first name, even after a rename.
 			if path.Base(path.Dir(e.Text)) == "log" {
 				return fmt.Sprintf("%s a log segment (%s)", e.What, seconds(e.At))
@@ -203,10 +203,11 @@ func describeMessage(e *trace.Event) string {
 // closingSentence states the failure, and the state of the nodes that it concerns.
 func (b *storyBuilder) closingSentence() *Sentence {
 	f := b.record.Failure
-	text := "the check “" + f.Kind + "” fails" + b.describeLastStates()
+	text := "the check “" + f.Kind + "” fails" + b.describeFailingStep() + b.describeLastStates()
 	switch f.Kind {
-	case "panic":
-		text = "the code panics" + b.describeLastStates()
+	case "panic": // it interrupts a step, whose changes are never recorded
+		text = "the code panics" + b.describeFailingStep() +
+			strings.Replace(b.describeLastStates(), "Last recorded state", "State before that", 1)
 	case userCheck:
 		text = "Your test fails"
 	}

@@ -38,17 +38,24 @@ func (b *storyBuilder) requestSentence(i int) *Sentence {
 		if b.after(i, func(l *trace.Event) bool { return isAdmit(l) || isEntry(l) || isReply(l) }) >= 0 {
 			return nil
 		}
-		return b.sentence(i, "%s receives %s", b.nodeAt(e.Node, i), b.describeRequest(e))
+		return b.admitSentence(i)
 	case trace.Reply:
 		return b.replySentence(i)
 	case trace.Return:
 		return b.returnSentence(i)
 	case trace.Log:
-		return b.sentence(i, "%s logs “%s”", b.clientName(e.Client), e.Text)
+		if e.Node == 0 {
+			return b.sentence(i, "%s logs “%s”", b.clientName(e.Client), e.Text)
+		}
 	case trace.Watch:
 		return b.watchSentence(i)
 	}
 	return nil
+}
+
+func (b *storyBuilder) admitSentence(i int) *Sentence {
+	e := &b.events[i]
+	return b.sentence(i, "%s receives %s", b.nodeAt(e.Node, i), b.describeRequest(e))
 }
 
 // recentWorkSentence describes event i if it is a client's write, or an open request at a node that

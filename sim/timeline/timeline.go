@@ -30,6 +30,8 @@ type Input struct {
 	Verdict *verdict.Result
 	// Failure is the run's failure, or nil if it passed.
 	Failure *Failure
+	// Category is that of the failure; see fleet.Failure.Category. It may be empty.
+	Category string
 	// Undecided and Caveats are those of sim.Result.
 	Undecided string
 	Caveats   []string

@@ -5,9 +5,9 @@
 // more than simulating.
 //
 // In the text, "operation" numbers a client's call, "request" identifies one attempt of it on all
-// nodes, "packet" pairs a send with its receive, and "epoch" counts a node's starts. n3#2 is the
-// second raft id with which process n3 has asked to be replaced. The lines of etcd's API show the
-// store's revision plus one.
+// nodes, "packet" pairs a send with its receive, "round" pairs a read index with the request for
+// it, and "epoch" counts a node's starts. n3#2 is the second raft id with which process n3 has
+// asked to be replaced. The lines of etcd's API show the store's revision plus one.
 package trace
 
 // Kind is the type of an event. Its numeric value is part of the trace hash.
@@ -17,7 +17,7 @@ type Kind uint8
 // uses. Kind.Fields names its numbers.
 const (
 	Send    Kind = iota + 1 // a message leaves Node for Peer [What: its raft type, Text]
-	Receive                 // a message from Peer reaches Node [What, Text: "(rejected)" or ""]
+	Receive                 // a message from Peer reaches Node [What, Text: "(rejected)", a round]
 	// Lose: a message from Node to Peer is dropped [What, Text: the reason, if dropped on arrival].
 	Lose
 	Invoke  // Client starts a call [What: the action, Text: the key]
@@ -47,7 +47,9 @@ const (
 	// Client: a client that is not one of the plan's key-value clients gets its number [Client,
 	// What: its name].
 	Client
-	Log // Client logs a line, or the simulator begins its final checks if Client is 0 [Text]
+	// Log: Client logs a line, or Node does what one of the Log constants says [What, Text]. With
+	// neither, the simulator begins its final checks.
+	Log
 	// Slow: Node is occupied for a noticeable time [What: by what, Text: details].
 	Slow
 	// Admit: Node queues a request for its replica [Client, What: the kind of request, Text: its
@@ -66,6 +68,13 @@ const (
 
 	// KindMax is the highest kind.
 	KindMax = Replace
+)
+
+// The values of What in a node's Log event. Its Text continues the sentence.
+const (
+	LogWrite      = "begins to write" // its Disk events follow when the write ends
+	LogCompaction = "has compacted"
+	LogStep       = "handles" // the inputs of a step, only if the run fails in it
 )
 
 // NumbersMax is the length of Event.Numbers.

@@ -25,7 +25,7 @@ class Requests {
       for (const i of ofKind[K.slow]) if (i < past && passes[i]) this.slow(g, i);
       const covered = new Map(); // by lane and kind: the last pixel drawn
       for (let i = from; i < past; i++) {
-        const act = kind[i] === K.entry ? this.entry : kind[i] === K.expire ? this.expire : kind[i] === K.log ? this.log : null;
+        const act = kind[i] === K.entry ? this.entry : kind[i] === K.expire ? this.expire : kind[i] === K.log && client[i] ? this.log : null;
         const x = v.x(at[i]), y = act && this.middle(i), key = y + " " + kind[i];
         if (!act || !passes[i] || y < 0 || covered.get(key) === Math.floor(x) && !isRelated[i]) continue;
         covered.set(key, Math.floor(x));

@@ -85,8 +85,7 @@ func (s *analysis) saveRun(ctx context.Context, p *plan.Plan, before *fleet.Repo
 
 // printOriginalFailure prints the failure that is being analyzed.
 func (s *analysis) printOriginalFailure(r *fleet.Report) {
-	fmt.Fprintf(terminal.NewWriter(s.Out), "%s fails: %s\n  %s%s\n",
-		s.runLabel(), r.Failure.Kind, r.Failure.Message, formatFailureTime(r.Failure))
+	fmt.Fprintf(terminal.NewWriter(s.Out), "%s fails: %s", s.runLabel(), formatFailure(r.Failure))
 	printCaveats(s.Out, s.plan.Relaxations())
 	fmt.Fprintln(s.Out)
 }

@@ -32,6 +32,7 @@ type summaryJSON struct {
 	Outcomes    map[string]int `json:"outcomes"`
 	Faults      map[string]int `json:"faults"`
 	Probes      map[string]int `json:"probes"`
+	Unchecked   map[string]int `json:"not_checked"`
 	Porcupine   verdict.Tally  `json:"porcupine"`
 	Unreached   []string       `json:"probes_not_reached"`
 	Slowest     slowestJSON    `json:"slowest"`
@@ -57,6 +58,8 @@ type failureJSON struct {
 	At      float64 `json:"at_seconds"`
 	Replay  string  `json:"replay"`
 	Dir     string  `json:"dir,omitempty"`
+	// Category is "guarantee" or "bound"; see fleet.Failure.Category.
+	Category string `json:"category,omitempty"`
 }
 
 // slowestJSON describes the seed that took the longest wall-clock time.
@@ -95,14 +98,16 @@ func summaryJSONOf(sum *fleet.Summary) summaryJSON {
 		Interrupted: sum.Interrupted, Failures: []failureJSON{}, Unreached: []string{}, Wall: sum.Wall.Seconds(),
 		Simulated: sum.Simulated.Seconds(), CPU: sum.CPU.Seconds(), Events: sum.Events, Steps: sum.Steps,
 		Operations: sum.Operations, Outcomes: sum.Outcomes, Faults: faultCounts(sum), Probes: sum.Probes,
-		Porcupine: sum.Porcupine, Engine: engine.Linked().Name,
+		Porcupine: sum.Porcupine, Engine: engine.Linked().Name, Unchecked: sum.Unchecked,
 		Slowest: slowestJSON{sum.Slowest, sum.SlowestTime.Seconds()}, Twice: sum.Twice,
 	}
 	for _, p := range sum.Unreached() {
 		j.Unreached = append(j.Unreached, p.Name)
 	}
 	for _, f := range sum.Failures {
-		j.Failures = append(j.Failures, failureJSON{f.Seed, f.Kind, f.Message, float64(f.At) / 1e9, f.Replay, f.Dir})
+		j.Failures = append(j.Failures, failureJSON{
+			f.Seed, f.Kind, f.Message, float64(f.At) / 1e9, f.Replay, f.Dir, f.Category(),
+		})
 	}
 	return j
 }

@@ -62,7 +62,8 @@ func (a *analysis) reportCurve(ctx context.Context, c *likelihood.Curve) error {
 			return err
 		}
 	}
-	if err := a.saveRun(ctx, a.plan, &c.Report, fleet.Task{Keep: dir, Replay: a.replay}); err != nil {
+	task := fleet.Task{Keep: dir, Replay: a.replay, Title: a.runLabel()}
+	if err := a.saveRun(ctx, a.plan, &c.Report, task); err != nil {
 		return err
 	}
 	page := likelihood.Page{Title: a.runLabel(), Curve: c}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
@@ -44,6 +45,7 @@ type summaryView struct {
 	Eventful         *seedView
 	Faults           []faultBar
 	Outcomes         string
+	Unchecked        string
 	Version, Written string
 }
 
@@ -52,6 +54,7 @@ type fact struct{ Name, Value string }
 // seedView describes one run. The values of Files are URLs, relative to the page.
 type seedView struct {
 	Title, Text    string
+	Category       string
 	Replay, Shrink string
 	Files          []fact
 	Fit            bool // open the timeline on the entire run instead of its start
@@ -67,7 +70,7 @@ type faultBar struct {
 // command's error.
 func (s *settings) writeSummaryPage(sum *fleet.Summary, result error) (string, error) {
 	v := summaryView{
-		Sum: sum, Faults: faultBars(sum), Outcomes: formatCounts(sum.Outcomes),
+		Sum: sum, Faults: faultBars(sum), Outcomes: formatCounts(sum.Outcomes), Unchecked: formatCounts(sum.Unchecked),
 		Command: s.commandLine(fmt.Sprintf("--from %d --seeds %d", sum.From, max(1, sum.Seeds))),
 		Version: buildVersion(), Written: time.Now().Format("2006-01-02 15:04 MST"),
 		Facts: []fact{
@@ -87,6 +90,7 @@ func (s *settings) writeSummaryPage(sum *fleet.Summary, result error) (string, e
 		v.Failures = append(v.Failures, seedView{
 			Title: fmt.Sprintf("Seed %d failed: %s", f.Seed, f.Kind), Text: f.Message + formatFailureTime(&f.Failure),
 			Replay: f.Replay, Shrink: s.shrinkCommand(f.Seed), Files: savedFiles(f.Dir),
+			Category: failure.Describe(f.Category()),
 		})
 	}
 	v.Unlisted = len(sum.Failures) - len(v.Failures)

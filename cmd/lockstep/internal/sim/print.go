@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 	"github.com/lockstepdb/lockstep/internal/lib/terminal"
@@ -22,7 +23,7 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// Without --verbose, these limits keep the output for many seeds within 24 lines.
+// Without --verbose, these limits keep the output for many seeds within 26 lines.
 const (
 	failuresShownMax  = 2
 	seedsListedMax    = 5
@@ -41,14 +42,30 @@ func (s *settings) printFailure(f fleet.Found) {
 }
 
 func printFailure(out io.Writer, what string, f fleet.Found, shrink string) {
-	fmt.Fprintf(terminal.NewWriter(out), "%s failed: %s\n  %s%s\n",
-		what, f.Kind, f.Message, formatFailureTime(&f.Failure))
+	fmt.Fprintf(terminal.NewWriter(out), "%s failed: %s", what, formatFailure(&f.Failure))
 	fmt.Fprintf(out, "  replay: %s\n", f.Replay)
 	if shrink != "" {
 		fmt.Fprintf(out, "  shrink: %s\n", shrink)
 	}
 	if f.Dir != "" {
 		fmt.Fprintf(out, "  see %s\n", f.Dir)
+	}
+}
+
+// formatFailure returns lines with the check, the violation, and the failure's category.
+func formatFailure(f *fleet.Failure) string {
+	text := fmt.Sprintf("%s\n  %s%s\n", f.Kind, f.Message, formatFailureTime(f))
+	if sentence := failure.Describe(f.Category()); sentence != "" {
+		text += "  " + sentence + "\n"
+	}
+	return text
+}
+
+// printBreakpoint prints Delve's command that stops at the event in which a run fails. The history
+// is checked only after the last event.
+func printBreakpoint(out io.Writer, f *fleet.Failure) {
+	if f.At != 0 && f.Kind != "linearizability" {
+		fmt.Fprintf(out, "  stop there in dlv: set sim.breakAt = %d\n", f.At)
 	}
 }
 
@@ -84,6 +101,7 @@ func (s *settings) printSummary(sum *fleet.Summary, err error) {
 		if sum.Counts.Failures == 0 {
 			row("checked", "Raft's invariants after every step, every response, and linearizability")
 			row("porcupine", "%s", sum.Porcupine)
+			row("not checked", "%s", formatCounts(sum.Unchecked))
 		}
 		if len(sum.Failures) > failuresShownMax {
 			row("failed", "%s", formatFailedSeeds(sum.Failures))
@@ -99,6 +117,7 @@ func (s *settings) printSummary(sum *fleet.Summary, err error) {
 	row("events", "%s, %s/s", human.Thousands(sum.Events), human.Thousands(uint64(float64(sum.Events)/wall)))
 	row("operations", "%s: %s", human.Thousands(sum.Operations), formatCounts(sum.Outcomes))
 	row("porcupine", "%s", sum.Porcupine)
+	row("not checked", "%s", formatCounts(sum.Unchecked))
 	row("twice", "%s ran in two processes each, to compare", human.Count(sum.Twice, "seed"))
 	row("slowest", "seed %d, %.2f s", sum.Slowest, sum.SlowestTime.Seconds())
 	t.Flush()
@@ -180,12 +199,10 @@ const addedOperations = "a run adds its own, such as the final reads and writes"
 // printSingleRun prints the result of one run.
 func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording, report *fleet.Report) {
 	out := s.resultOutput()
-	what := s.runLabel()
-	if s.Variant != "" {
-		what += fmt.Sprintf(", seed %d of %q", s.Seed, s.Variant)
-	}
+	what := s.runTitle()
 	for _, f := range sum.Failures {
 		printFailure(out, what, f, s.shrinkCommand(s.Seed))
+		printBreakpoint(out, &f.Failure)
 		printCaveats(out, report.Caveats)
 		printRelated(out, f.Dir)
 		printStory(out, readStory(f.Dir))
@@ -214,6 +231,9 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording, report
 		fmt.Fprintf(out, "  porcupine %s\n", sum.Porcupine)
 	} else if sum.Undecided() > 0 {
 		fmt.Fprintln(out, "  the history is undecided; each response was still compared with the committed log")
+	}
+	if len(sum.Unchecked) > 0 {
+		fmt.Fprintf(out, "  not checked: %s\n", formatCounts(sum.Unchecked))
 	}
 	if figures := study.Describe(&report.Figures); s.File != "" && len(figures) > 0 {
 		fmt.Fprintf(out, "  %s\n", strings.Join(figures, ", "))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -178,6 +179,10 @@ func (s *settings) runSingle(ctx context.Context) (err error) {
 	}
 	r.Check = s.checkCommand(r.Dir)
 	r.Stop = func() bool { return ctx.Err() != nil }
+	if s.JSON == stdio { // so that a print statement of the code under test does not spoil the JSON
+		defer func(stdout *os.File) { os.Stdout = stdout }(os.Stdout)
+		os.Stdout = os.Stderr
+	}
 	report, err := r.Run()
 	if err != nil {
 		return err
@@ -242,6 +247,7 @@ func (s *settings) newRecording() (*fleet.Recording, error) {
 		if s.Seed != s.source.Seed || s.source.isStudy() {
 			r.Replay += " --seed " + strconv.FormatUint(s.Seed, 10)
 		}
+		r.Title = s.runTitle()
 		r.Plan, r.File, err = s.source.onePlan(s.Seed)
 	} else if r.Plan, err = plan.Draw(s.Seed, s.Profile); err == nil {
 		r.File, err = plan.Encode(r.Plan)
@@ -270,6 +276,14 @@ func (s *settings) runLabel() string {
 		return stdinLabel
 	}
 	return s.File
+}
+
+// runTitle is runLabel, with the variant and the seed if the run belongs to a study.
+func (s *settings) runTitle() string {
+	if s.Variant == "" {
+		return s.runLabel()
+	}
+	return fmt.Sprintf("%s, seed %d of %q", s.runLabel(), s.Seed, s.Variant)
 }
 
 // runDirName returns the name of the directory below --out in which a single run is saved: the

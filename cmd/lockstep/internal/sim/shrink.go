@@ -51,8 +51,8 @@ func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 	replay := s.planCommand(filepath.Join(dir, fleet.PlanName))
 	_, err = os.Stat(filepath.Join(dir, fleet.PlanName))
 	replaced := err == nil
-	if err := a.saveRun(ctx, r.Plan, &r.Report,
-		fleet.Task{Keep: dir, Replay: replay, Note: shrunkNote(a, &r)}); err != nil {
+	task := fleet.Task{Keep: dir, Replay: replay, Note: shrunkNote(a, &r), Title: "shrunk from " + a.runLabel()}
+	if err := a.saveRun(ctx, r.Plan, &r.Report, task); err != nil {
 		return err
 	}
 	a.printShrunk(&r, time.Since(started), replay, dir)
@@ -66,7 +66,7 @@ func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 		if err := s.writeJSONValue(shrunkJSON{
 			buildVersion(), r.First.Seed, r.First.Failure.Kind, r.First.Failure.Message, r.Report.Failure.Message,
 			measurePlan(a.plan), measurePlan(r.Plan), r.Tries, r.Minimal, time.Since(started).Seconds(), replay, dir,
-			story,
+			story, r.Report.Failure.Category(),
 		}); err != nil {
 			return err
 		}
@@ -93,6 +93,8 @@ type shrunkJSON struct {
 	Dir     string   `json:"dir"`
 	// Story says what happened in the run of the shrunk plan.
 	Story []sentence `json:"story"`
+	// Category is that of the shrunk plan's failure.
+	Category string `json:"category"`
 }
 
 // planSize counts the faults, operations, clients and nodes of a simulated run, so that `sim
@@ -108,6 +110,8 @@ type planSize struct {
 	Background []string `json:"background_faults"`
 	// OtherClients counts the clients that draw their own requests, which are not in Operations.
 	OtherClients int `json:"other_clients"`
+	// Load is set if the plan has steady load, whose calls are not in Operations either.
+	Load bool `json:"load"`
 }
 
 func measurePlan(p *plan.Plan) planSize {
@@ -115,12 +119,17 @@ func measurePlan(p *plan.Plan) planSize {
 		len(p.Faults), len(p.Operations), p.Clients.Count, p.Nodes, p.Spares, float64(p.Safety) / 1e9,
 		append([]string{}, p.BackgroundFaults()...),
 		p.Clients.Watchers + p.Clients.Holders + p.Clients.Controllers + p.Clients.EtcdWatchers + min(p.Bulk.Keys, 1),
+		p.Load != plan.Load{},
 	}
 }
 
 func (z planSize) String() string {
-	return fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults+len(z.Background), "fault"),
+	text := fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults+len(z.Background), "fault"),
 		human.Count(z.Operations, "operation"), human.Count(z.Clients, "client"), human.Count(z.Nodes+z.Spares, "node"))
+	if z.Load {
+		text += ", and steady load"
+	}
+	return text
 }
 
 func formatShrinkProgress(g shrink.Progress, after, length time.Duration) string {
@@ -166,17 +175,21 @@ func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir
 	row("safety phase", a.plan.Safety, r.Plan.Safety)
 	t.Flush()
 	fmt.Fprintf(out, "\nthe table counts the plan's operations; %s\n", addedOperations)
+	if to.Load {
+		fmt.Fprintf(out, "the plan keeps its steady load, so only faults can be removed; the run still has %s\n",
+			human.Count(r.Report.Operations, "call"))
+	}
 	if lines := faultLines(r.Plan); len(lines) <= faultsShownMax {
 		fmt.Fprintf(out, "\n%s\n", strings.Join(lines, "\n"))
 	}
 	printBackgroundFaults(out, "", r.Plan)
-	fmt.Fprintf(out, "\nthe shrunk plan fails: %s\n  %s%s\n\n",
-		r.Report.Failure.Kind, r.Report.Failure.Message, formatFailureTime(r.Report.Failure))
+	fmt.Fprintf(out, "\nthe shrunk plan fails: %s\n", formatFailure(r.Report.Failure))
 	fmt.Fprintf(a.Out, "shrunk in %.1f s and %s", took.Seconds(), formatTries(r.Tries))
 	if !r.Minimal {
 		fmt.Fprint(a.Out, "; a higher --for or --tries may shrink it further")
 	}
 	fmt.Fprintf(a.Out, "\n  replay: %s\n  see %s\n", replay, dir)
+	printBreakpoint(a.Out, r.Report.Failure)
 	timeline := filepath.Join(dir, fleet.LanesName)
 	if _, err := os.Stat(timeline); err == nil { // a run that crashed its worker has none
 		fmt.Fprintf(a.Out, "  open in a browser: %s\n", timeline)

@@ -47,24 +47,27 @@ const wanted = `FAILED: 2 of 1,234 seeds
 
 seed 17 failed: state
   n2 holds another state, at 12.345679 s
+  A guarantee is broken.
   replay: lockstep sim --seed 17
   shrink: lockstep sim shrink 17
   see reports/sim/17
 
 seed 19 failed: panic
   index out of range
+  A guarantee is broken.
   replay: lockstep sim --seed 19
   shrink: lockstep sim shrink 19
 
-seeds       1,234, from 1 on, profile standard, 2 workers, engine etcd-raft
-time        60.0 s, 20.6 seeds/s
-CPU         120.0 s, 10.3 seeds/s per core
-simulated   20h0m0s, 1,200 times real time
-events      5,000,000, 83,333/s
-operations  500,000: done 499,000, unknown 1,000
-porcupine   confirmed 0 of 0 checks
-twice       77 seeds ran in two processes each, to compare
-slowest     seed 8, 1.00 s
+seeds        1,234, from 1 on, profile standard, 2 workers, engine etcd-raft
+time         60.0 s, 20.6 seeds/s
+CPU          120.0 s, 10.3 seeds/s per core
+simulated    20h0m0s, 1,200 times real time
+events       5,000,000, 83,333/s
+operations   500,000: done 499,000, unknown 1,000
+porcupine    confirmed 0 of 0 checks
+not checked  none
+twice        77 seeds ran in two processes each, to compare
+slowest      seed 8, 1.00 s
 
 faults injected: 70,000
 `
@@ -103,7 +106,7 @@ func TestTheOutputFitsOnAScreen(t *testing.T) {
 	out.WriteString("open in a browser: reports/sim/index.html\n")
 	out.WriteString("lockstep: " + exitError(sum).Error())
 	lines := strings.Split(out.String(), "\n")
-	require.LessOrEqual(t, len(lines), 24, out.String())
+	require.LessOrEqual(t, len(lines), 26, out.String())
 	for _, line := range lines {
 		require.LessOrEqual(t, len([]rune(line)), 100, line)
 	}
@@ -186,7 +189,7 @@ func TestFailuresInJSON(t *testing.T) {
 	}
 	require.Equal(t, map[string]any{
 		"seed": 17.0, "kind": "state", "message": "n2 holds another state", "at_seconds": 12.3456789,
-		"replay": "lockstep sim --seed 17", "dir": "reports/sim/17",
+		"replay": "lockstep sim --seed 17", "dir": "reports/sim/17", "category": "guarantee",
 	}, j["failures"].([]any)[0])
 }
 

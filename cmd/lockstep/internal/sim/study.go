@@ -15,6 +15,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/outfile"
@@ -227,6 +228,9 @@ func (s *settings) printStudyProblems(r *study.Results) {
 			verdict = "failed: " + p.Check
 		}
 		fmt.Fprintf(terminal.NewWriter(s.Out), "\nseed %d of %q %s\n  %s\n", p.Seed, v.Name, verdict, p.Message)
+		if sentence := failure.Describe(p.Category); sentence != "" {
+			fmt.Fprintf(s.Out, "  %s\n", sentence)
+		}
 		fmt.Fprintf(s.Out, "  replay: %s\n", p.Replay)
 	}
 }

@@ -155,9 +155,10 @@ func simulate(
 				untimed := run.Violation{Sentence: v.Sentence}
 				failure = sim.log.markFailure(result.Began.Add(v.At), "linearizability", untimed.String())
 			}
+			isBound := slices.Contains(result.Timeouts, failure) || slices.Contains(sim.clients.Bounds(), failure)
 			failure = withCheckName(failure)
 			out.Failures = append(out.Failures, failure)
-			if slices.Contains(sim.clients.Bounds(), failure) || isBound(failure, result.Faults) {
+			if isBound || strings.HasPrefix(failure, "leak:") {
 				out.Bounds = append(out.Bounds, failure)
 			}
 		}
@@ -207,16 +208,6 @@ func withCheckName(failure string) string {
 		return "log: " + failure
 	}
 	return "recovery: " + failure
-}
-
-// isBound reports whether a failure of checkIdle or of chaos is a missed bound. The check
-// "recovery" has chaos's timeouts, but also failed assertions and the rules that a fault verifies.
-func isBound(failure string, injected []*faults.Injected) bool {
-	brokeRule := slices.ContainsFunc(injected, func(i *faults.Injected) bool {
-		return errors.As(i.Err, new(*faults.Broken)) && strings.HasSuffix(failure, i.Err.Error())
-	})
-	check, _, _ := strings.Cut(failure, ":")
-	return check == "leak" || (check == "recovery" && !brokeRule && !strings.Contains(failure, invariant.Prefix))
 }
 
 // writeReports writes chaos's page, and that of the checker, to which it links. failures are
