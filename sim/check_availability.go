@@ -113,7 +113,7 @@ func onAvailabilityCheck(w *World, _ *event) {
 			isSlowed := n.MessageBytes != 0 || n.ApplyBytes != 0 ||
 				(n.Knobs.SnapshotChunkBytes != 0 && s.waitedAt[p.number] > s.stableSince)
 			if isSlowed {
-				w.unchecked["catch-up"]++
+				w.unchecked["progress of a member"]++
 			} else if applied := p.node.Marks().Applied; applied < s.committed {
 				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it",
 					p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)

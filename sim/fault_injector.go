@@ -136,7 +136,7 @@ func (f *faultInjector) begin(i int, p *process) {
 	if !isDiskTrap(fault) {
 		f.injected[string(fault.Do)]++
 		if undo != nil && fault.For == 0 && !fault.Stays {
-			f.addCaveat(i, "was healed at once, since it has no duration; set its field for")
+			f.addCaveat(i, "ended at once, except for any damage, since it has no duration; set its field for")
 		} else {
 			f.w.meter.observeFault(fault, p, leader)
 		}

@@ -136,7 +136,7 @@ func TestOnlyTheFirstFailureDecidesTheCategory(t *testing.T) {
 func TestChecksThatExcuseThemselvesAreCounted(t *testing.T) {
 	const calm = "nodes: 3\nsafety: 30s\nfaults: []\n"
 	require.Empty(t, runText(t, calm).Unchecked)
-	require.Positive(t, runText(t, calm+"node: {message_bytes: 200}").Unchecked["catch-up"])
+	require.Positive(t, runText(t, calm+"node: {message_bytes: 200}").Unchecked["progress of a member"])
 	r := runText(t, calm+"node: {pending: 1}\nworkload: {rate: 200}")
 	require.Nil(t, r.Failure)
 	require.Positive(t, r.Unchecked["refusal as overloaded"])
