@@ -112,8 +112,11 @@ func (p *process) recordedFounders() []storage.Met {
 // log. The operator has nothing else to go by.
 func (c *foundingChecker) checkNamesMissing(p *process, meetings []*meeting, logged string) {
 	for _, m := range meetings {
-		if strings.Contains(logged, fmt.Sprintf("node %d (", m.node)) == m.agreed {
-			c.w.fail("founding", "n%d waits for n%d: %v; it logs that it waits for %q", p.number, m.node, !m.agreed, logged)
+		switch isNamed := strings.Contains(logged, fmt.Sprintf("node %d (", m.node)); {
+		case isNamed && m.agreed:
+			c.w.fail("founding", "n%d has agreed with n%d, but logs that it waits for %q", p.number, m.node, logged)
+		case !isNamed && !m.agreed:
+			c.w.fail("founding", "n%d waits for n%d, but its log names only %q", p.number, m.node, logged)
 		}
 	}
 }

@@ -145,6 +145,8 @@ func (c *Call) checkOutcome(f *failures, err error) string {
 		return fmt.Sprintf("it succeeds, and must fail with %q", text(f.permitted[len(f.permitted)-1]))
 	case err == nil, f.permits(err), c.Excuses(err):
 		return ""
+	case len(f.permitted) == 0:
+		return fmt.Sprintf("it fails with %q (%v), and by the log must succeed", text(err), status.Code(err))
 	}
 	return fmt.Sprintf("it fails with %q (%v), and by the log may fail only with %v",
 		text(err), status.Code(err), f.permitted)

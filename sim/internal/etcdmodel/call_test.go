@@ -121,7 +121,7 @@ func TestACompactionFailsAStreamOnlyIfARemainingKeyHasChanged(t *testing.T) {
 	sent := func(key string) *pb.RangeResponse { return &pb.RangeResponse{Kvs: []*mvccpb.KeyValue{r.Get(key, 4)}} }
 	r.put("a/1", "was sent")
 	r.commit(kv.Command{Kind: kv.Compact, Revision: 4})
-	require.Contains(t, r.Check(q, sent("a/1"), rpctypes.ErrGRPCCompacted), "may fail only with []")
+	require.Contains(t, r.Check(q, sent("a/1"), rpctypes.ErrGRPCCompacted), "by the log must succeed")
 	r.commit(kv.Command{Kind: kv.Delete, Key: []byte("a/3")})
 	require.Empty(t, r.Check(q, sent("a/1"), rpctypes.ErrGRPCCompacted))
 	require.NotEmpty(t, r.Check(q, sent("a/2"), rpctypes.ErrGRPCCompacted), "the stream has a gap")

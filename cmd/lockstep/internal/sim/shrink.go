@@ -126,6 +126,9 @@ func measurePlan(p *plan.Plan) planSize {
 func (z planSize) String() string {
 	text := fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults+len(z.Background), "fault"),
 		human.Count(z.Operations, "operation"), human.Count(z.Clients, "client"), human.Count(z.Nodes+z.Spares, "node"))
+	if z.OtherClients > 0 {
+		text += ", " + human.Count(z.OtherClients, "other client")
+	}
 	if z.Load {
 		text += ", and steady load"
 	}
