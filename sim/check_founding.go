@@ -159,7 +159,7 @@ func onFoundingCheck(w *World, ev *event) {
 		}
 	}
 	if waited := w.now - int64(w.plan.Safety); waited+handshakeRetryNanos >= int64(w.plan.Liveness) {
-		w.failBound("founding", "the cluster is not founded, %.1f s after all faults ended", float64(waited)/1e9)
+		w.failBound("founding", "the cluster is not founded, %.1f s after the safety phase", float64(waited)/1e9)
 		return
 	}
 	w.reschedule(ev, handshakeRetryNanos)

@@ -150,7 +150,7 @@ func onLivenessPhaseEnd(w *World, ev *event) {
 		w.probe(probeNoQuorum)
 	default:
 		waited := w.now - int64(w.plan.Safety)
-		w.fail("liveness", "%s, %.1f s after all faults ended", w.pendingWork(), float64(waited)/1e9)
+		w.fail("liveness", "%s, %.1f s after the safety phase", w.pendingWork(), float64(waited)/1e9)
 	}
 }
 
@@ -254,7 +254,7 @@ func (w *World) pendingNodeWork() string {
 			return fmt.Sprintf("n%d is still stopping", p.number)
 		}
 		if p.up && p.openRequests() > 0 {
-			return fmt.Sprintf("n%d still holds a request", p.number)
+			return fmt.Sprintf("n%d still has open requests", p.number)
 		}
 	}
 	return ""

@@ -143,7 +143,12 @@ func (b *storyBuilder) lastStepSentences() (list []Sentence) {
 			}
 		}
 		if len(events) > 0 {
-			s := b.sentence(events[0], format, b.nodeAt(node, events[0]), joinWithAnd(items))
+			who := b.nodeAt(node, events[0])
+			if kind == trace.Send && b.statusBefore(node, events[0]).At == now {
+				// The step may have created the messages in its former role.
+				who = fmt.Sprint("n", node)
+			}
+			s := b.sentence(events[0], format, who, joinWithAnd(items))
 			s.Events = events
 			list = append(list, *s)
 		}

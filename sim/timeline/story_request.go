@@ -38,7 +38,7 @@ func (b *storyBuilder) requestSentence(i int) *Sentence {
 		if b.after(i, func(l *trace.Event) bool { return isAdmit(l) || isEntry(l) || isReply(l) }) >= 0 {
 			return nil
 		}
-		return b.admitSentence(i)
+		return b.openRequestSentence(i)
 	case trace.Reply:
 		return b.replySentence(i)
 	case trace.Return:
@@ -56,6 +56,19 @@ func (b *storyBuilder) requestSentence(i int) *Sentence {
 func (b *storyBuilder) admitSentence(i int) *Sentence {
 	e := &b.events[i]
 	return b.sentence(i, "%s receives %s", b.nodeAt(e.Node, i), b.describeRequest(e))
+}
+
+// openRequestSentence is admitSentence for a request that has no reply. A later reply to the same
+// client would read as its answer.
+func (b *storyBuilder) openRequestSentence(i int) *Sentence {
+	e, s := &b.events[i], b.admitSentence(i)
+	isOtherReply := func(r *trace.Event) bool {
+		return r.Kind == trace.Reply && r.Node == e.Node && r.Client == e.Client
+	}
+	if e.Number("request") != 0 && b.after(i, isOtherReply) >= 0 {
+		s.Text += " That one gets no answer in this story."
+	}
+	return s
 }
 
 // recentWorkSentence describes event i if it is a client's write, or an open request at a node that

@@ -69,3 +69,19 @@ func TestTheStoryOfAWatchHasTheCompactionAtItsNode(t *testing.T) {
 	require.Contains(t, story, "n2 has compacted up to 7.")
 	require.NotContains(t, story, "n3")
 }
+
+func TestTheStoryTellsAnOpenRequestFromAnEqualOneThatIsAnswered(t *testing.T) {
+	story := storyOfEvents("reply", "n2 refuses too early",
+		trace.Event{At: 1.0e9, Kind: trace.Admit, Node: 2, Client: 1, What: "read", Text: "k", Numbers: numbers{1, 1, 1}},
+		trace.Event{At: 1.9e9, Kind: trace.Admit, Node: 2, Client: 1, What: "read", Text: "k", Numbers: numbers{1, 1, 2}},
+		trace.Event{At: 2e9, Kind: trace.Reply, Node: 2, Client: 1, What: "refused", Numbers: numbers{1, 1, 0, 0, 1}})
+	require.Contains(t, story, "n2 receives client 1's “read k”. That one gets no answer in this story.\n")
+}
+
+func TestTheStoryGivesNoRoleToASenderThatHasChangedItInThatStep(t *testing.T) {
+	story := storyOfEvents("refusal", "n1 refuses a write",
+		trace.Event{At: 1e9, Kind: trace.Role, Node: 1, What: "leader", Numbers: numbers{2}},
+		trace.Event{At: 2e9, Kind: trace.Role, Node: 1, What: "follower", Numbers: numbers{2}},
+		trace.Event{At: 2e9, Kind: trace.Send, Node: 1, Peer: 2, What: "MsgHeartbeat", Numbers: numbers{2}})
+	require.Regexp(t, `(?m)^n1 sends a heartbeat of term 2 to n2\.$`, story)
+}

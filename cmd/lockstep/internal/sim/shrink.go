@@ -115,17 +115,23 @@ type planSize struct {
 }
 
 func measurePlan(p *plan.Plan) planSize {
+	c := &p.Clients
 	return planSize{
-		len(p.Faults), len(p.Operations), p.Clients.Count, p.Nodes, p.Spares, float64(p.Safety) / 1e9,
+		len(p.Faults), len(p.Operations), c.Count, p.Nodes, p.Spares, float64(p.Safety) / 1e9,
 		append([]string{}, p.BackgroundFaults()...),
-		p.Clients.Watchers + p.Clients.Holders + p.Clients.Controllers + p.Clients.EtcdWatchers + min(p.Bulk.Keys, 1),
+		c.Watchers + c.Holders + c.Controllers + c.EtcdWatchers + c.EtcdSessions + min(p.Bulk.Keys, 1),
 		p.Load != plan.Load{},
 	}
 }
 
 func (z planSize) String() string {
-	text := fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults+len(z.Background), "fault"),
+	return fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults+len(z.Background), "fault"),
 		human.Count(z.Operations, "operation"), human.Count(z.Clients, "client"), human.Count(z.Nodes+z.Spares, "node"))
+}
+
+// headline is String, with the sources of the calls that are not among the operations.
+func (z planSize) headline() string {
+	text := z.String()
 	if z.OtherClients > 0 {
 		text += ", " + human.Count(z.OtherClients, "other client")
 	}
@@ -161,7 +167,7 @@ const faultsShownMax = 20
 func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir string) {
 	from, to := measurePlan(a.plan), measurePlan(r.Plan)
 	out := terminal.NewWriter(a.Out)
-	fmt.Fprintf(out, "shrunk to %s\n\n", to)
+	fmt.Fprintf(out, "shrunk to %s\n\n", to.headline())
 	a.printOriginalFailure(&r.First)
 	t := tabwriter.NewWriter(a.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	row := func(name string, before, after any) { fmt.Fprintf(t, "%s\t%v\t%v\t\n", name, before, after) }

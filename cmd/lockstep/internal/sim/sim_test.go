@@ -281,5 +281,6 @@ func TestNumbers(t *testing.T) {
 
 func TestAPlansSizeCountsTheClientsThatDrawTheirOwnRequests(t *testing.T) {
 	p := &plan.Plan{Clients: plan.Clients{Count: 1, Controllers: 4, Watchers: 2}, Bulk: plan.Bulk{Keys: 20}}
-	require.Equal(t, 7, measurePlan(p).OtherClients)
+	p.Clients.EtcdSessions = 3
+	require.Equal(t, "0 faults, 0 operations, 1 client, 0 nodes, 10 other clients", measurePlan(p).headline())
 }
