@@ -57,7 +57,7 @@ func (c *loadClient) checkKeepAlive(k *rpc, sent int64, d *policy.Decision) {
 // put was done. However long a refresh waits, it has arrived in time.
 func (b *bystander) checkRefresh(number int, a *answer) {
 	if number > 1 && b.refreshed == number-1 && !a.result.Existed && !b.w.healed {
-		b.w.fail("bystander", "a key has expired, though it was refreshed %v before the end of its TTL",
+		b.w.failGuarantee("bystander", "a key has expired, though it was refreshed %v before the end of its TTL",
 			plan.Duration(refreshMargin))
 	}
 	b.refreshed = number

@@ -14,7 +14,7 @@ func (p *process) checkMemory() {
 	// Admission counts a client's write until its response, but not one that a peer has forwarded.
 	requests := max(m.Proposals, uint64(p.admission.Bytes().Used()))
 	if m.Store+m.Log+requests > limit {
-		p.w.fail("memory", "n%d is out of memory: it has %d bytes, and holds %d of keys and old versions "+
+		p.w.failBound("memory", "n%d is out of memory: it has %d bytes, and holds %d of keys and old versions "+
 			"(%d of them live data), %d of log entries and %d of requests",
 			p.number, limit, m.Store, p.node.Machine().DataBytes(), m.Log, requests)
 	}

@@ -47,7 +47,7 @@ func (c *readinessChecker) probe(p *process) {
 		if d.Outcome == policy.Done {
 			c.next, c.since = c.next+1, 0
 		} else if w.now-c.since > 2*w.stallMax() && p.isReady() {
-			w.fail("readiness", "n%d says that it is ready, but has served no request for %v: %v, %v",
+			w.failBound("readiness", "n%d says that it is ready, but has served no request for %v: %v, %v",
 				p.number, plan.Duration(w.now-c.since), d.Outcome, d.Reason)
 		}
 	}

@@ -95,7 +95,7 @@ func (c *slowNodeChecker) init(w *World) {
 func (c *slowNodeChecker) checkStep(p *process, events []cluster.Event, effects *replica.Effects) {
 	w, s, e := c.w, &c.nodes[p.number-1], &effects.Node
 	if !p.avoidsSlowNodes() && slices.ContainsFunc(e.Messages, isHealthMessage) {
-		w.fail("slowness", "n%d sends a health message, though it must ignore slow nodes", p.number)
+		w.failGuarantee("slowness", "n%d sends a health message, though it must ignore slow nodes", p.number)
 	}
 	if !w.plan.Node.AvoidSlowNodes {
 		return

@@ -28,7 +28,7 @@ func (s *watchStream) checkServed() {
 	switch {
 	case !s.ready || s.number == 0 || !p.isHubIdle():
 	case p.watchServer.reminders >= s.progressDue:
-		p.w.failBound("watch", "n%d sends no progress notification to the watch of %s", p.number, c.subject())
+		p.w.fail("watch", "n%d sends no progress notification to the watch of %s", p.number, c.subject())
 	case c.stream == s && p.w.now > s.lastArrival && c.lacksChange(p.machine.Revision()):
 		p.w.fail("watch", "n%d is idle at revision %d, and watcher %d of %s lacks a change from revision %d on",
 			p.number, p.machine.Revision(), c.number, c.subject(), c.next)

@@ -250,6 +250,7 @@ func (u *userScheduler) fail(class, format string, args ...any) {
 		return strings.ContainsFunc(word, unicode.IsDigit) || slices.ContainsFunc(u.w.plan.User.Clients,
 			func(name string) bool { return slices.Contains(strings.FieldsFunc(name, isSeparator), word) })
 	})
+	u.w.failure.MissedBound = class == "unfinished"
 	u.w.failure.Contradiction = fmt.Sprintf("%s: %.*s", class, signatureBytes, strings.Join(words, " "))
 }
 

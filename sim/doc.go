@@ -90,7 +90,8 @@
 //	watch              a watcher gets each change once, in order [watch]
 //
 // A plan with plan.ClientChecks keeps only the checks that call World.failPromise. A failure counts
-// as a broken guarantee, unless its name is in boundChecks or the check calls World.failBound.
+// as a missed bound if its name is in boundChecks, and otherwise as a broken guarantee. A check of
+// both kinds overrides that with World.failBound or World.failGuarantee.
 //
 // The other files report errors that no fault explains: [backup, bounds, codec, command, disk,
 // etcd, fatal, forward, founding, handshake, identity, plan, range, release, reply, runaway,

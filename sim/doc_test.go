@@ -17,7 +17,7 @@ func TestThePackageCommentListsEveryCheck(t *testing.T) {
 	require.NoError(t, err)
 	files, err := filepath.Glob("*.go")
 	require.NoError(t, err)
-	failure := regexp.MustCompile(`\bw\.fail(?:Bound)?\("([^"]+)"`)
+	failure := regexp.MustCompile(`\bw\.fail(?:Bound|Guarantee)?\("([^"]+)"`)
 	separator := regexp.MustCompile(`,[\s/]+`)
 	for _, file := range files {
 		if strings.HasSuffix(file, "_test.go") {

@@ -68,11 +68,12 @@ func (w *World) emitFailingStep() {
 	}
 }
 
-// emitCompaction records the compaction floor of the node's state machine if it has changed.
+// emitCompaction records the compaction floor of the node's state machine if a compaction or a
+// snapshot has raised it.
 func (n *nodeNotes) emitCompaction(p *process) {
 	floor := p.node.Machine().Compacted()
 	if floor > n.floors[p.number] && p.node.Machine().Version() > 1 {
-		p.emitNote(trace.LogCompaction, "the store's history: the oldest readable revision is %d", floor)
+		p.emitNote(trace.LogCompaction, "at revision %d, and can't read older ones", floor)
 	}
 	n.floors[p.number] = floor
 }

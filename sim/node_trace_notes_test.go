@@ -36,7 +36,7 @@ func TestTheTraceShowsWritesCompactionsAndRounds(t *testing.T) {
 	require.Equal(t, Run(p, Options{}).TraceHash, Run(p, Options{Trace: &text}).TraceHash)
 	for _, want := range []string{
 		`log +n\d +begins to write entry 2 to its log, with a sync`,
-		`log +n\d +has compacted the store's history: the oldest readable revision is \d+`,
+		`log +n\d +has a new compaction floor at revision \d+`,
 		`send +n\d +MsgReadIndex to n\d \(round 3\)`, `receive +n\d +MsgReadIndexResp from n\d \(round 3\)`,
 	} {
 		require.True(t, regexp.MustCompile(want).MatchString(text.String()), want)

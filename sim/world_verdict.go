@@ -26,18 +26,25 @@ func (w *World) fail(kind, format string, args ...any) {
 	}
 }
 
-// boundChecks verify bounds on time, work or space, and no guarantee.
+// boundChecks verify bounds on time, work or space, except where they call failGuarantee.
 var boundChecks = []string{
-	"bounds", "bystander", "catch-up", "economy", "liveness", "load", "memory", "overload", "promptness",
-	"readiness", "runaway", "service", "slowness", "stall", "transferee",
+	"bounds", "bystander", "catch-up", "economy", "liveness", "load", "overload", "promptness",
+	"runaway", "service", "slowness", "stall", "transferee",
 }
 
 // failBound is fail for a missed bound, in a check that also verifies guarantees.
-func (w *World) failBound(kind, format string, args ...any) {
+func (w *World) failBound(kind, format string, args ...any) { w.failAs(true, kind, format, args...) }
+
+// failGuarantee is fail for a broken guarantee, in one of boundChecks.
+func (w *World) failGuarantee(kind, format string, args ...any) {
+	w.failAs(false, kind, format, args...)
+}
+
+func (w *World) failAs(missedBound bool, kind, format string, args ...any) {
 	before := w.failure
 	w.fail(kind, format, args...)
 	if w.failure != before {
-		w.failure.MissedBound = true
+		w.failure.MissedBound = missedBound
 	}
 }
 

@@ -131,6 +131,10 @@ func TestOnlyTheFirstFailureDecidesTheCategory(t *testing.T) {
 	w.fail("lease", "early")
 	w.failBound("lease", "late")
 	require.False(t, w.failure.MissedBound)
+
+	w = &World{plan: &plan.Plan{}}
+	w.failGuarantee("bystander", "early")
+	require.False(t, w.failure.MissedBound)
 }
 
 func TestChecksThatExcuseThemselvesAreCounted(t *testing.T) {

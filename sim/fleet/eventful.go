@@ -28,8 +28,8 @@ func isMoreEventful(a, b *Report) bool {
 	if b == nil {
 		return true
 	}
-	if a.HasLoad != b.HasLoad { // the faults of a plan with load follow a script
-		return b.HasLoad
+	if a.Scripted != b.Scripted {
+		return b.Scripted
 	}
 	return cmp.Or(
 		cmp.Compare(min(1, a.Probes[leaderChangeProbe]), min(1, b.Probes[leaderChangeProbe])),

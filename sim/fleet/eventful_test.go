@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/sim"
+	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 )
 
@@ -45,9 +46,23 @@ func TestAFailedJobSavesAnEventfulSeedToo(t *testing.T) {
 func TestTheEventfulSeedIsARandomPlanWhoseCallsMeetANewLeader(t *testing.T) {
 	both, change := map[string]int{"crash": 1, "isolate": 1}, map[string]int{leaderChangeProbe: 1}
 	s := newSummary(&Job{})
-	s.add(Report{Seed: 1, Faults: both, Probes: change, HasLoad: true})
+	s.add(Report{Seed: 1, Faults: both, Probes: change, Scripted: true})
 	s.add(Report{Seed: 2, Faults: both})
 	s.add(Report{Seed: 3, Faults: map[string]int{"pause": 9}, Probes: change})
 	r, _ := s.Eventful()
 	require.EqualValues(t, 3, r.Seed)
+}
+
+func TestAReportSaysWhetherItsPlanIsScripted(t *testing.T) {
+	seen := map[bool]bool{}
+	for seed := uint64(1); len(seen) < 2 && seed < 100; seed++ {
+		want := plan.IsScripted(seed, "standard")
+		if !seen[want] {
+			r, err := RunSeed(Task{Seed: seed, Profile: "standard"})
+			require.NoError(t, err)
+			require.Equal(t, want, r.Scripted)
+			seen[want] = true
+		}
+	}
+	require.Len(t, seen, 2)
 }

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/stretchr/testify/require"
 )
 
@@ -82,7 +83,7 @@ var runners = map[string]Runner{
 	"prints": func(l Task) (Report, error) {
 		for _, out := range []*os.File{os.Stdout, os.Stderr} {
 			fmt.Fprintln(out, "panic: only printed")
-			fmt.Fprint(out, strings.Repeat("{}\n", stderrBytesMax), strings.Repeat("x", 2*stderrBytesMax))
+			fmt.Fprint(out, strings.Repeat("{}\n", 1<<16), strings.Repeat("x", 2*failure.CrashBytesMax))
 		}
 		switch l.Seed {
 		case 2:

@@ -85,8 +85,8 @@ type Report struct {
 	Figures   sim.Figures `json:"figures,omitzero"`
 	// Panicked describes a panic in a run with plan.ClientChecks, in which a panic is no Failure.
 	Panicked *Failure `json:"panicked,omitempty"`
-	// HasLoad is set if the plan has steady load.
-	HasLoad bool `json:"has_load,omitempty"`
+	// Scripted is set if the plan was drawn, and its faults follow a script.
+	Scripted bool `json:"scripted,omitempty"`
 	// Twice is set if the function Run ran the seed a second time to check determinism.
 	Twice bool `json:"-"`
 	// Stopped is set if Recording.Stop ended the run.

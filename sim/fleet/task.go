@@ -75,6 +75,7 @@ func (s Simulator) RunSeed(task Task) (Report, error) {
 	}
 	r, _ := s.simulate(p, o)
 	r.Hits = hits
+	r.Scripted = task.Plan == nil && plan.IsScripted(task.Seed, task.Profile)
 	if !task.Figures {
 		r.Figures = sim.Figures{}
 	}
@@ -113,7 +114,6 @@ func (s Simulator) simulate(p *plan.Plan, o sim.Options) (r Report, h *history.H
 			}
 		}
 		r.Seed, r.Nanoseconds = p.Seed, time.Since(started).Nanoseconds()
-		r.HasLoad = p.Load != plan.Load{}
 	}()
 	if s == nil {
 		s = sim.Run

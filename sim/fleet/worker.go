@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -10,10 +11,10 @@ import (
 	"os"
 	"os/exec"
 	"strconv"
-	"strings"
 	"syscall"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/harness/failure"
 	"github.com/lockstepdb/lockstep/sim/internal/timeout"
 )
 
@@ -53,7 +54,7 @@ type workerProcess struct {
 	answers chan answer // closed after the last answer
 	ready   chan struct{}
 	garbled bool // the output was not an answer; valid once answers is closed
-	stderr  crashBuffer
+	stderr  failure.CrashLog
 	exitErr error
 }
 
@@ -67,10 +68,10 @@ func (p *workerSlot) run(ctx context.Context, task Task) (Report, error) {
 		}
 		p.process = w
 	}
-	a, failure, err := p.wait(ctx, task)
-	if err != nil || failure != nil {
+	a, died, err := p.wait(ctx, task)
+	if err != nil || died != nil {
 		p.stop()
-		return Report{Seed: task.Seed, Failure: failure}, err
+		return Report{Seed: task.Seed, Failure: died}, err
 	}
 	if a.Report.panic() != nil {
 		p.stop() // a panic may have left state that would affect the next run
@@ -162,7 +163,7 @@ func (p *workerSlot) wait(ctx context.Context, task Task) (answer, *Failure, err
 			}
 			w.kill()
 			return answer{}, &Failure{
-				Kind: Crash, Message: "the process exited during the run: " + w.exitReason(), Detail: w.stderr.String(),
+				Kind: Crash, Message: "the process exited during the run: " + w.exitReason(), Detail: w.crashReport(),
 			}, nil
 		case <-limit:
 			return answer{}, &Failure{
@@ -193,7 +194,7 @@ func (w *workerProcess) dumpStacks() string {
 		}
 	}
 	w.kill()
-	return w.stderr.String()
+	return w.crashReport()
 }
 
 // exitTimeMax is how long a worker may take to exit after its input has ended.
@@ -233,15 +234,19 @@ func (w *workerProcess) cpu() time.Duration {
 // exitReason returns why the process exited: the runtime's panic or fatal error, or else its exit
 // status with the last line of its standard error.
 func (w *workerProcess) exitReason() string {
-	text := strings.TrimSpace(w.stderr.String())
-	if line := crashLine.FindString(text); line != "" {
-		return line
-	}
-	if w.garbled {
+	switch report, last := w.stderr.Result(w.command.ProcessState.ExitCode()); {
+	case report != "":
+		return firstLine(report)
+	case w.garbled:
 		return "it wrote something that is no answer"
+	case last != "":
+		return fmt.Sprintf("%v, after it printed: %s", w.exitErr, last)
 	}
-	if text == "" {
-		return w.exitErr.Error()
-	}
-	return fmt.Sprintf("%v, after it printed: %s", w.exitErr, text[strings.LastIndexByte(text, '\n')+1:])
+	return w.exitErr.Error()
+}
+
+// crashReport returns the runtime's report on the process, or else its last line. The process must
+// have exited.
+func (w *workerProcess) crashReport() string {
+	return cmp.Or(w.stderr.Result(w.command.ProcessState.ExitCode()))
 }

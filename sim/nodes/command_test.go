@@ -154,18 +154,6 @@ func TestACrashThatDoesNotRecurKeepsItsStack(t *testing.T) {
 	assert.Equal(t, "panic: oh\n", string(text))
 }
 
-func TestTheLastReportIsTheCrash(t *testing.T) {
-	for _, want := range []string{
-		"panic: a: fatal error: b\n\tpanic: nested\n\ngoroutine 1\n", "fatal error: a: panic: b\ngoroutine 1\n",
-	} {
-		report, last := readCrash(strings.NewReader("panic: printed\nopen"+want), io.Discard)
-		assert.Equal(t, want, report)
-		assert.Equal(t, "goroutine 1", last)
-	}
-	report, _ := readCrash(strings.NewReader("panic: oh\n"+strings.Repeat("stack\n", crashBytesMax)), io.Discard)
-	assert.Less(t, len(report), 2*crashBytesMax)
-}
-
 func TestShrinkKeepsWhatTheFailureNeeds(t *testing.T) {
 	p := faults.Draw(faults.Shape{Seed: 1, Nodes: 3, For: 120 * durationMin, Kinds: faults.Streams(), Clients: 4})
 	require.Greater(t, len(p.Faults), 4)

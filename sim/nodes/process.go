@@ -1,8 +1,6 @@
 package main
 
 import (
-	"bufio"
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -34,8 +32,6 @@ const (
 	// stuckFactor times the limit on CPU time is how long a process may wait outside the
 	// simulation; see waitUntilStuck.
 	stuckFactor = 5
-	// crashBytesMax is how much of a crash's report stays in memory. stderrFile has all of it.
-	crashBytesMax = 1 << 20
 )
 
 // The checks that this command makes itself.
@@ -181,18 +177,14 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Stdout = stdout
 	cmd.Env = slices.Concat(env, j.env, []string{"TMPDIR=" + temp, "GORACE=halt_on_error=1 atexit_sleep_ms=0"})
-	pipe, err := cmd.StderrPipe()
-	if err != nil {
-		return r, err
-	}
+	crashLog := &failure.CrashLog{Copy: stderr}
+	cmd.Stderr = crashLog
 	began := time.Now()
 	if err := cmd.Start(); err != nil {
 		return r, err
 	}
 	exited := make(chan struct{})
-	var crash, last string
 	go func() {
-		crash, last = readCrash(pipe, stderr)
 		err = cmd.Wait()
 		close(exited)
 	}()
@@ -208,9 +200,8 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	stuck = stuck || (j.quitAfter != 0 && r.elapsed >= j.quitAfter)
 
 	code := cmd.ProcessState.ExitCode()
-	if crash == "" || code == 0 || code == 1 { // the runtime exits with neither after a crash
-		crash = last
-	}
+	crash, last := crashLog.Result(code)
+	crash = cmp.Or(crash, last)
 	switch {
 	case ctx.Err() != nil:
 		return r, ctx.Err()
@@ -231,38 +222,6 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	}
 	r.crash = crash
 	return r, nil
-}
-
-// crashPrefixes begin the reports with which the runtime ends a process.
-var crashPrefixes = []string{"panic: ", "fatal error: ", "WARNING: DATA RACE", "SIGQUIT: "}
-
-// readCrash copies stderr to w, and returns its last report of a crash and its last line. What
-// resembles a report earlier was printed by the code under test. A report may begin within a line,
-// after a print without a newline. An indented line continues a report, as a nested panic does.
-func readCrash(stderr io.Reader, w io.Writer) (report, last string) {
-	var kept []byte
-	lines := bufio.NewReaderSize(stderr, crashBytesMax)
-	for {
-		line, err := lines.ReadSlice('\n')
-		_, _ = w.Write(line) // the verdict does not need the copy
-		if text := bytes.TrimSpace(line); len(text) > 0 {
-			last = string(text)
-		}
-		start := len(line)
-		for _, prefix := range crashPrefixes {
-			if at := bytes.Index(line[:start], []byte(prefix)); at >= 0 && line[0] != '\t' {
-				start = at
-			}
-		}
-		if start < len(line) {
-			kept = append(kept[:0], line[start:]...)
-		} else if len(kept) > 0 && len(kept) < crashBytesMax {
-			kept = append(kept, line...)
-		}
-		if err != nil && err != bufio.ErrBufferFull {
-			return string(kept), last
-		}
-	}
 }
 
 // crashLine matches the line with which the runtime begins the report of a crash.

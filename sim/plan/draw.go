@@ -21,8 +21,22 @@ var Profiles = []string{"standard", "production", "quiet", "etcd"}
 //   - production: the same faults with a node's default timings
 //   - quiet: no faults
 //   - etcd: like standard, with clients of etcd's API in every plan instead of one in six
-func Draw(seed uint64, profile string) (*Plan, error) {
-	d := &generator{Stream: NewStream(seed, "plan", 0), p: &Plan{Version: Version, Seed: seed, Profile: profile}}
+func Draw(seed uint64, profile string) (*Plan, error) { return newGenerator(seed, profile).draw() }
+
+// IsScripted reports whether the faults of the plan that Draw returns follow a script, and are no
+// random mix.
+func IsScripted(seed uint64, profile string) bool {
+	d := newGenerator(seed, profile)
+	p, err := d.draw()
+	return err == nil && (d.focused || p.Load != Load{})
+}
+
+func newGenerator(seed uint64, profile string) *generator {
+	return &generator{Stream: NewStream(seed, "plan", 0), p: &Plan{Version: Version, Seed: seed, Profile: profile}}
+}
+
+func (d *generator) draw() (*Plan, error) {
+	seed, profile := d.p.Seed, d.p.Profile
 	switch profile {
 	case "standard", "etcd":
 		d.drawCluster(100e6)

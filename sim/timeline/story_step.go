@@ -18,13 +18,16 @@ func (b *storyBuilder) decidingSentences() (list []Sentence) {
 	switch kind := b.in.Failure.Kind; {
 	case kind == durabilityCheck:
 		list = b.latest(1, b.writeSentence)
+	case kind == readCheck:
+		list = b.latest(1, b.namedEntrySentence)
 	case slices.Contains(historyChecks, kind):
 		list = b.latest(1, func(i int) *Sentence { return b.noteSentence(i, trace.LogCompaction) })
 	case slices.Contains(stallChecks, kind) && b.describeFailingStep() == "":
 		return nil
 	}
 	return slices.Concat(list, b.readIndexSentences(),
-		b.quoteAtFailure(trace.Raft, "raft logs %s"), b.quoteAtFailure(trace.Probe, "the simulator observes %s"),
+		b.quoteAtFailure(trace.Raft, "raft logs %s"),
+		b.quoteAtFailure(trace.Probe, "the run reaches the simulator's probes for %s"),
 		b.latest(1, b.forwardedAnswerSentence))
 }
 
@@ -43,6 +46,14 @@ func (b *storyBuilder) describeFailingStep() string {
 func (b *storyBuilder) noteSentence(i int, what string) *Sentence {
 	if e := &b.events[i]; e.Kind == trace.Log && e.What == what && b.concerns(e) {
 		return b.sentence(i, "n%d %s %s", e.Node, e.What, e.Text)
+	}
+	return nil
+}
+
+// namedEntrySentence describes event i if it appends an entry that the failure's message names.
+func (b *storyBuilder) namedEntrySentence(i int) *Sentence {
+	if e := &b.events[i]; e.Kind == trace.Entry && slices.Contains(b.indexes, e.Number("index")) {
+		return b.entrySentence(i)
 	}
 	return nil
 }

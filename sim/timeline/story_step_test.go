@@ -26,7 +26,7 @@ func TestTheStoryOfAPanicHasItsStep(t *testing.T) {
 		trace.Event{At: 2e9, Kind: trace.Probe, What: "resend joins its original"},
 		trace.Event{At: 2e9, Kind: trace.Log, Node: 2, What: trace.LogStep, Text: "MsgApp from n1"})
 	require.Contains(t, story, "n2's raft logs “2 became follower at term 3”.\n"+
-		"The simulator observes “resend joins its original”.\n"+
+		"The run reaches the simulator's probes for “resend joins its original”.\n"+
 		"The code panics while n2 handles MsgApp from n1. State before that: n2 (leader).\n")
 }
 
@@ -64,9 +64,9 @@ func TestTheStoryHasTheRequestOfALateAnswerOfTheLeader(t *testing.T) {
 
 func TestTheStoryOfAWatchHasTheCompactionAtItsNode(t *testing.T) {
 	story := storyOfEvents("watch", "watcher 1, by n2: a change is missing",
-		trace.Event{At: 1e9, Kind: trace.Log, Node: 2, What: trace.LogCompaction, Text: "up to 7"},
-		trace.Event{At: 1e9, Kind: trace.Log, Node: 3, What: trace.LogCompaction, Text: "up to 8"})
-	require.Contains(t, story, "n2 has compacted up to 7.")
+		trace.Event{At: 1e9, Kind: trace.Log, Node: 2, What: trace.LogCompaction, Text: "at 7"},
+		trace.Event{At: 1e9, Kind: trace.Log, Node: 3, What: trace.LogCompaction, Text: "at 8"})
+	require.Contains(t, story, "n2 has a new compaction floor at 7.")
 	require.NotContains(t, story, "n3")
 }
 

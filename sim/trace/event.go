@@ -73,7 +73,7 @@ const (
 // The values of What in a node's Log event. Its Text continues the sentence.
 const (
 	LogWrite      = "begins to write" // its Disk events follow when the write ends
-	LogCompaction = "has compacted"
+	LogCompaction = "has a new compaction floor"
 	LogStep       = "handles" // the inputs of a step, only if the run fails in it
 )
 

@@ -1,5 +1,6 @@
-// Package failure defines the categories of a simulator's failures. A category changes no verdict.
-// It says where to look first: most false alarms are missed bounds.
+// Package failure describes the failures of both simulators: their category, and the reason why a
+// process has crashed. A category changes no verdict. It says where to look first: most false
+// alarms are missed bounds.
 package failure
 
 // The categories, as they appear in JSON.
