@@ -141,13 +141,7 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 			return r, err
 		}
 	}
-	cpuMax := runCPUMax
-	if j.plan != nil {
-		cpuMax *= 1 + time.Duration(j.plan.Safety)/time.Minute
-	}
-	if c.race || c.trace || c.debug {
-		cpuMax *= raceSlowdown
-	}
+	cpuMax := c.cpuLimit(&j)
 	dir := cmp.Or(j.reportDir, filepath.Join(temp, "files"))
 	args := append(j.args("-"), "-dir", dir)
 	var stdout io.Writer // nil is the null device
@@ -179,17 +173,39 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	cmd.Env = slices.Concat(env, j.env, []string{"TMPDIR=" + temp, "GORACE=halt_on_error=1 atexit_sleep_ms=0"})
 	crashLog := &failure.CrashLog{Copy: stderr}
 	cmd.Stderr = crashLog
-	began := time.Now()
 	if err := cmd.Start(); err != nil {
 		return r, err
 	}
-	exited := make(chan struct{})
+	exitErr := r.wait(cmd, cpuMax)
+	if ctx.Err() != nil {
+		return r, ctx.Err()
+	}
+	err = r.readOutcome(dir, crashLog, cmd.ProcessState.ExitCode(), exitErr)
+	return r, err
+}
+
+// cpuLimit returns the CPU time that a process of j may use.
+func (c *command) cpuLimit(j *job) time.Duration {
+	limit := runCPUMax
+	if j.plan != nil {
+		limit *= 1 + time.Duration(j.plan.Safety)/time.Minute
+	}
+	if c.race || c.trace || c.debug {
+		limit *= raceSlowdown
+	}
+	return limit
+}
+
+// wait waits for a process that has just started, and ends it if it is stuck. It records the times
+// in r and whether a limit has ended the process, and returns the error of cmd.Wait.
+func (r *result) wait(cmd *exec.Cmd, cpuMax time.Duration) (err error) {
+	began, exited := time.Now(), make(chan struct{})
 	go func() {
 		err = cmd.Wait()
 		close(exited)
 	}()
-	if j.quitAfter != 0 {
-		defer time.AfterFunc(j.quitAfter, func() { cmd.Process.Signal(syscall.SIGQUIT) }).Stop()
+	if r.quitAfter != 0 {
+		defer time.AfterFunc(r.quitAfter, func() { cmd.Process.Signal(syscall.SIGQUIT) }).Stop()
 	}
 	stuck := waitUntilStuck(exited, stuckFactor*cpuMax, func() time.Duration { return cpuTimeOf(cmd.Process.Pid) })
 	if stuck {
@@ -197,31 +213,35 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	}
 	<-exited
 	r.cpu, r.elapsed = cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime(), time.Since(began)
-	stuck = stuck || (j.quitAfter != 0 && r.elapsed >= j.quitAfter)
+	isLate := r.quitAfter != 0 && r.elapsed >= r.quitAfter
+	// The kernel counts CPU time less precisely.
+	isOutOfCPU := cmd.ProcessState.ExitCode() < 0 && r.cpu > cpuMax*9/10
+	r.killed = err != nil && (stuck || isLate || isOutOfCPU)
+	return err
+}
 
-	code := cmd.ProcessState.ExitCode()
-	crash, last := crashLog.Result(code)
-	crash = cmp.Or(crash, last)
+// readOutcome fills in what a process has found, or why it ended without an outcome. The error
+// means that the process has refused its arguments.
+func (r *result) readOutcome(dir string, stderr *failure.CrashLog, code int, exitErr error) error {
+	report, last := stderr.Result(code)
+	crash := cmp.Or(report, last)
 	switch {
-	case ctx.Err() != nil:
-		return r, ctx.Err()
-	case err == nil:
+	case exitErr == nil:
 		text, _ := os.ReadFile(filepath.Join(dir, outcome.File)) // a missing file is no JSON
 		if json.Unmarshal(text, &r.Outcome) == nil && r.Hash != "" {
-			return r, nil
+			return nil
 		}
 		r.Failures = []string{"crash: the process exited without a result"}
 	case code == int(exit.Usage):
-		return r, exit.New(exit.Usage, "", "%s", exit.OneLine(last))
-	case stuck || (code < 0 && r.cpu > cpuMax*9/10): // the kernel counts CPU time less precisely
-		r.killed = true
+		return exit.New(exit.Usage, "", "%s", exit.OneLine(last))
+	case r.killed:
 		r.Failures = []string{fmt.Sprintf("%s: stopped after %.0f s, with %.1f s of CPU time",
 			endlessCheck, r.elapsed.Seconds(), r.cpu.Seconds())}
 	default:
-		r.Failures = []string{classifyCrash(crash, err)}
+		r.Failures = []string{classifyCrash(crash, exitErr)}
 	}
 	r.crash = crash
-	return r, nil
+	return nil
 }
 
 // crashLine matches the line with which the runtime begins the report of a crash.
