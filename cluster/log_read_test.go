@@ -203,6 +203,21 @@ func TestAnotherSnapshotHasACause(t *testing.T) {
 	}
 }
 
+// A follower that is down gets no snapshot. Its backlog says nothing about its link or its disk.
+func TestAFailedTransferDoesNotBlameTheFollowersSpeed(t *testing.T) {
+	s := newCatchUpScenario(t, 1000, true)
+	s.nodes[3].crashed = true
+	s.load(200)
+	require.Equal(t, ResendBacklog, s.leaderNode().Status().Peers[1].Resend)
+
+	s.transfer = nil
+	s.step(1, Event{Kind: EventSnapshotSent, Peer: 3, Failed: true})
+	require.Zero(t, s.leaderNode().Status().Peers[1].Resend)
+	s.start(3)
+	require.Zero(t, s.catchUp())
+	require.Equal(t, 2, s.snapshots)
+}
+
 func TestADeposedLeaderReleasesItsSegments(t *testing.T) {
 	s := newCatchUpScenario(t, 100_000, true)
 	s.load(2 * pinnedEntries)

@@ -180,6 +180,15 @@ func (n *Node) noteReleased(before uint64, cause ResendCause) {
 	}
 }
 
+// forgetBacklogCause withdraws ResendBacklog after a transfer to peer has failed. The peer may have
+// been down, and needs the next snapshot because this one did not arrive, whatever its speed. The
+// other causes lie with the leader, and still hold.
+func (n *Node) forgetBacklogCause(peer uint64) {
+	if l := n.findLaggard(peer); l != nil && l.cause == ResendBacklog {
+		l.cause = 0
+	}
+}
+
 // releaseUnreadable gives up the retained entries after the driver has failed to read the one at
 // index. It gives up all, since it does not know how far the damage reaches.
 func (n *Node) releaseUnreadable(index uint64) {

@@ -37,6 +37,11 @@ func TestAFollowerCatchesUpAfterItsSnapshot(t *testing.T) {
 			leader, late := g.leader(), g.follower()
 			late.kill()
 			leader.fill("k", 1000, 6000)
+			// On a slow disk the newest snapshot may be older than these keys, which would then
+			// count as backlog. Another SnapshotBytes of writes start a newer one.
+			filled := leader.host.Machine().Applied()
+			leader.fill("k", 200, 6000)
+			eventually(t, "a snapshot has the keys", func() bool { return leader.host.Status().Snapshot >= filled })
 			release := make(chan struct{})
 			finishTransfer := sync.OnceFunc(func() { close(release) })
 			defer finishTransfer()
