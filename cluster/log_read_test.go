@@ -26,7 +26,11 @@ const pinnedEntries = pinnedTailFactor * 5
 
 // newCatchUpScenario fills the store with a value of the given size, and starts the transfer.
 func newCatchUpScenario(t *testing.T, storeBytes int, readsLog bool) *catchUpScenario {
-	s := &catchUpScenario{hangScenario: newHangScenario(t, 3), leading: 1}
+	return newCatchUpScenarioOf(t, 3, storeBytes, readsLog)
+}
+
+func newCatchUpScenarioOf(t *testing.T, nodes, storeBytes int, readsLog bool) *catchUpScenario {
+	s := &catchUpScenario{hangScenario: newHangScenario(t, nodes), leading: 1}
 	for _, a := range s.nodes {
 		a.node.config.ReadsLog, a.appended = readsLog, map[uint64]*raftpb.Entry{}
 	}
@@ -66,6 +70,11 @@ func (s *catchUpScenario) finishTransfer() {
 	s.transfer = nil
 	s.step(s.leading, Event{Kind: EventSnapshotSent, Peer: 3})
 	s.exchange()
+}
+
+func (s *catchUpScenario) failTransfer() {
+	s.transfer = nil
+	s.step(s.leading, Event{Kind: EventSnapshotSent, Peer: 3, Failed: true})
 }
 
 // answerRead performs the leader's pending read, if any. change may alter the result.
@@ -204,18 +213,43 @@ func TestAnotherSnapshotHasACause(t *testing.T) {
 }
 
 // A follower that is down gets no snapshot. Its backlog says nothing about its link or its disk.
-func TestAFailedTransferDoesNotBlameTheFollowersSpeed(t *testing.T) {
-	s := newCatchUpScenario(t, 1000, true)
-	s.nodes[3].crashed = true
-	s.load(200)
-	require.Equal(t, ResendBacklog, s.leaderNode().Status().Peers[1].Resend)
+func TestAFirstSnapshotHasNoCause(t *testing.T) {
+	t.Run("after a failed transfer", func(t *testing.T) {
+		s := newCatchUpScenario(t, 1000, true)
+		s.nodes[3].crashed = true
+		s.load(200)
+		require.Equal(t, ResendBacklog, s.leaderNode().findLaggard(3).cause)
+		require.Zero(t, s.leaderNode().Status().Peers[1].Resend)
+		s.failTransfer()
+		s.start(3)
+		require.Zero(t, s.catchUp())
+		require.Equal(t, 2, s.snapshots)
+	})
+	t.Run("while entries are kept for another follower", func(t *testing.T) {
+		s := newCatchUpScenarioOf(t, 5, 1000, true)
+		s.nodes[4].crashed = true
+		s.step(1, Event{Kind: EventUnreachable, Peer: 4})
+		for range 10 { // without ticks, so that node 4 still counts as active
+			s.write(1)
+		}
+		s.load(200)
+		require.Equal(t, ResendBacklog, s.leaderNode().findLaggard(4).cause)
+		s.start(4)
+		s.advanceTicks(3)
+		require.EqualValues(t, 4, s.transfer.GetTo())
+		require.Zero(t, s.leaderNode().Status().Peers[2].Resend)
+	})
+}
 
-	s.transfer = nil
-	s.step(1, Event{Kind: EventSnapshotSent, Peer: 3, Failed: true})
-	require.Zero(t, s.leaderNode().Status().Peers[1].Resend)
-	s.start(3)
-	require.Zero(t, s.catchUp())
+func TestTheCauseOfASecondSnapshotOutlastsItsFailure(t *testing.T) {
+	s := newCatchUpScenario(t, 1000, true)
+	s.load(200)
+	s.finishTransfer()
+	s.advanceTicks(3)
 	require.Equal(t, 2, s.snapshots)
+	s.failTransfer()
+	require.Equal(t, ResendBacklog, s.catchUp())
+	require.Equal(t, 3, s.snapshots)
 }
 
 func TestADeposedLeaderReleasesItsSegments(t *testing.T) {

@@ -308,7 +308,7 @@ func (n *Node) onReady(rd raft.Ready) {
 // onOutgoing sends a message that need not wait for the disk. It may amend or drop the message.
 func (n *Node) onOutgoing(m *raftpb.Message) {
 	if m.GetType() == raftpb.MsgSnap {
-		n.noteLaggard(m.GetTo())
+		n.noteLaggard(m.GetTo()).snapshots++
 		n.attachSamples(m)
 	}
 	n.shortenProbe(m)

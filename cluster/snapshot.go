@@ -259,7 +259,7 @@ func (n *Node) onSnapshotSent(peer uint64, failed bool) {
 	status := raft.SnapshotFinish
 	if failed {
 		status = raft.SnapshotFailure
-		n.forgetBacklogCause(peer)
+		n.uncountSnapshot(peer)
 	}
 	n.raw.ReportSnapshot(peer, status)
 }

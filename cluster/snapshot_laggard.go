@@ -24,6 +24,9 @@ type laggard struct {
 	has   uint64
 	cause ResendCause // why its entries were last dropped
 	ahead readAhead
+	// snapshots counts those that it has received or is being sent. Its entries may be dropped
+	// before the first one, as when it is down, so cause is reported only from the second on.
+	snapshots int
 }
 
 // laggardSilenceElections is for how many election timeouts a silent laggard keeps its backlog.
@@ -52,10 +55,18 @@ func (n *Node) findLaggard(peer uint64) *laggard {
 }
 
 // noteLaggard records that a snapshot is being sent to peer, so that the leader keeps the log
-// entries after that snapshot until the peer has caught up.
-func (n *Node) noteLaggard(peer uint64) {
+// entries after that snapshot until the peer has caught up. It returns the peer's record.
+func (n *Node) noteLaggard(peer uint64) *laggard {
 	if n.findLaggard(peer) == nil {
 		n.snapshots.laggards = append(n.snapshots.laggards, laggard{peer: peer, activeAt: n.clock.ticks})
+	}
+	return n.findLaggard(peer)
+}
+
+// uncountSnapshot records that a snapshot has not reached peer.
+func (n *Node) uncountSnapshot(peer uint64) {
+	if l := n.findLaggard(peer); l != nil && l.snapshots > 0 {
+		l.snapshots--
 	}
 }
 
@@ -78,12 +89,12 @@ func (n *Node) inheritLaggard(m *raftpb.Message) {
 	if m.GetVote()&flagCatchingUp == 0 || m.GetTerm() != n.term || n.role.State != Leader || has >= c.base() {
 		return
 	}
-	n.noteLaggard(m.GetFrom())
+	l := n.noteLaggard(m.GetFrom())
+	l.snapshots = max(l.snapshots, 1)
 	if n.readsLog() && c.retained.describes(has) && c.backlogFits(has, 1) {
 		c.retained.base = has
 		return
 	}
-	l := n.findLaggard(m.GetFrom())
 	l.cause = cmp.Or(l.cause, ResendNewLeader)
 }
 
@@ -177,15 +188,6 @@ func (n *Node) noteReleased(before uint64, cause ResendCause) {
 		default:
 			l.cause = cause
 		}
-	}
-}
-
-// forgetBacklogCause withdraws ResendBacklog after a transfer to peer has failed. The peer may have
-// been down, and needs the next snapshot because this one did not arrive, whatever its speed. The
-// other causes lie with the leader, and still hold.
-func (n *Node) forgetBacklogCause(peer uint64) {
-	if l := n.findLaggard(peer); l != nil && l.cause == ResendBacklog {
-		l.cause = 0
 	}
 }
 

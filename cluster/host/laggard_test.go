@@ -1,6 +1,7 @@
 package host
 
 import (
+	"errors"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -91,6 +92,9 @@ func damageOldSegments(t *testing.T, dir string) {
 	require.NoError(t, err)
 	for _, name := range files[:len(files)-1] {
 		f, err := os.OpenFile(name, os.O_WRONLY, 0)
+		if errors.Is(err, os.ErrNotExist) {
+			continue // compacted meanwhile
+		}
 		require.NoError(t, err)
 		_, err = f.WriteAt([]byte("damage"), 1000)
 		require.NoError(t, err)
