@@ -114,7 +114,7 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	}
 	return &RefusedError{
 		Operation: "backup", Reason: a.Reason, Node: address, Message: refusal.message, Cause: ctx.Err(),
-		unresolved: refusal.unresolved,
+		lookupAdvice: refusal.lookupAdvice,
 	}
 }
 

@@ -70,7 +70,7 @@ type lastFailure struct {
 	failedNode        string
 	message           string // failedNode's message
 	failedNodeReached bool   // failedNode was reachable
-	unresolved        bool   // the name servers gave no address for failedNode
+	lookupAdvice      string // set if the name servers gave no address for failedNode
 }
 
 // setAnswer records the result of the current attempt.
@@ -99,7 +99,7 @@ func (c *call) noteFailure() {
 		return
 	}
 	c.failedNode, c.message, c.failedNodeReached = c.node, c.result.message, reached
-	c.unresolved = c.result.unresolved
+	c.lookupAdvice = c.result.lookupAdvice
 }
 
 // invocation makes one attempt on a node and sets the call's answer and result.

@@ -329,5 +329,5 @@ func (c *call) failure(name string) error {
 		}
 	}
 	return &RefusedError{Operation: name, Reason: d.Reason, Node: node, Message: message,
-		Attempts: int(d.Attempt), Cause: cause, OldestRevision: c.result.oldestRevision, unresolved: c.unresolved}
+		Attempts: int(d.Attempt), Cause: cause, OldestRevision: c.result.oldestRevision, lookupAdvice: c.lookupAdvice}
 }

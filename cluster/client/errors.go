@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
-	"github.com/lockstepdb/lockstep/internal/lib/lookup"
 )
 
 // Reason says why a call was refused, or what made its outcome unknown.
@@ -67,8 +66,8 @@ type RefusedError struct {
 	// OldestRevision is the oldest readable revision, if the call asked for a compacted one.
 	OldestRevision uint64
 
-	listBegun  bool // the call was a List that had returned keys
-	unresolved bool // the name servers gave no address for Node
+	listBegun    bool   // the call was a List that had returned keys
+	lookupAdvice string // set if the name servers gave no address for Node
 }
 
 // continueListAdvice is for a List whose revision was compacted after it had returned keys. Reading
@@ -81,8 +80,8 @@ func (e *RefusedError) Error() string {
 	if strings.HasSuffix(e.Message, certificateRemedy) {
 		return text // the node runs, and its address is right
 	}
-	if e.unresolved {
-		return text + "; " + lookup.Advice
+	if e.lookupAdvice != "" {
+		return text + "; " + e.lookupAdvice
 	}
 	if e.Reason == policy.ReasonOtherCluster && e.Operation != "watch" {
 		return text + "; " + otherClusterAdvice

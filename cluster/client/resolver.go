@@ -125,7 +125,7 @@ func (n *node) addLookupError(r *result) {
 	switch err := n.names.Err(n.address); {
 	case err == nil:
 	case n.dialed.Load() == nil || r.message == "" || r.message == err.Error():
-		r.message, r.unresolved = err.Error(), lookup.IsServerFailure(err)
+		r.message, r.lookupAdvice = err.Error(), lookup.Advice(err)
 	default:
 		r.message = err.Error() + "; at the last address: " + r.message
 	}

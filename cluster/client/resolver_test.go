@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 	"net"
-	"strings"
 	"testing"
 	"time"
 
@@ -37,7 +36,7 @@ func TestASlowLookupOnlyDelaysAConnection(t *testing.T) {
 	} {
 		e := refusal(t, func(limit time.Duration) error { return call(within(t, limit)) },
 			func(e *RefusedError) bool { return e.Message == "lookup node.example: "+lookup.Unanswered })
-		require.ErrorContains(t, e, lookup.Advice)
+		require.ErrorContains(t, e, lookup.SlowAdvice)
 	}
 	answer <- struct{}{}
 	mustPut(t, c, "k")
@@ -49,11 +48,12 @@ func TestASlowLookupOnlyDelaysAConnection(t *testing.T) {
 	require.NoError(t, err, "a new channel uses the last address")
 }
 
-func TestOnlyAFailureOfTheNameServersBlamesThem(t *testing.T) {
+func TestOnlyATimeoutBlamesTheNameServersAlone(t *testing.T) {
 	t.Parallel()
-	for _, failure := range []*net.DNSError{
-		{Name: "node.example", Err: "i/o timeout", IsTimeout: true},
-		{Name: "node.example", Err: "no such host", IsNotFound: true},
+	for advice, failure := range map[string]*net.DNSError{
+		lookup.SlowAdvice:          {Name: "node.example", Err: "i/o timeout", IsTimeout: true},
+		lookup.FailureAdvice:       {Name: "node.example", Err: "server misbehaving", IsTemporary: true},
+		"check that the nodes run": {Name: "node.example", Err: "no such host", IsNotFound: true},
 	} {
 		c := connect(t, newFakeCluster(t, 1), func(c *Config) {
 			c.Addresses = []string{"node.example"}
@@ -64,6 +64,6 @@ func TestOnlyAFailureOfTheNameServersBlamesThem(t *testing.T) {
 			return err
 		}
 		e := refusal(t, get, func(e *RefusedError) bool { return e.Message == failure.Error() })
-		require.Equal(t, failure.IsTimeout, strings.Contains(e.Error(), lookup.Advice), e)
+		require.ErrorContains(t, e, advice)
 	}
 }

@@ -254,12 +254,8 @@ func (l *link) logEnd(connected bool, err error) {
 		}
 	case connected:
 		kind, level = "peer disconnected", slog.LevelWarn
-	case now.Sub(l.downSince) >= peerSilenceMax && lookup.IsServerFailure(err):
-		kind, level = "peer not reachable: the lookup of its name is slow or fails; check the name servers",
-			slog.LevelWarn
 	case now.Sub(l.downSince) >= peerSilenceMax:
-		kind, level = "peer not reachable: start it, or check its address in the setting peers, here and there",
-			slog.LevelWarn
+		kind, level = "peer not reachable: "+unreachableAdvice(err), slog.LevelWarn
 	}
 	if _, ok := l.endLogLimiter.Admit(now, kind+why); !ok {
 		return
@@ -273,6 +269,17 @@ func (l *link) logEnd(connected bool, err error) {
 	}
 	l.peer.t.log.Log(context.Background(), level, kind, "peer", l.peer.number, "link", l.kind.String(),
 		"address", strings.Join(l.peer.route.addresses(), ", "), "error", text)
+}
+
+// unreachableAdvice returns what to do about a peer whose dial has failed with err.
+func unreachableAdvice(err error) string {
+	switch lookup.Advice(err) {
+	case lookup.SlowAdvice:
+		return "the lookup of its name is slow or fails; check the name servers"
+	case lookup.FailureAdvice:
+		return "the lookup of its name fails; " + lookup.FailureAdvice
+	}
+	return "start it, or check its address in the setting peers, here and there"
 }
 
 // readLoop receives the pongs and replies that the peer sends back on this link's stream. The

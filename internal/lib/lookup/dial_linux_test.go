@@ -34,3 +34,18 @@ func TestDialPassesOverDeadAddresses(t *testing.T) {
 	defer conn.Close()
 	require.Equal(t, working.Addr().String(), conn.RemoteAddr().String())
 }
+
+// A follower begins an election at once if its leader's machine refuses the connection.
+func TestAnUnroutableAddressHidesNoRefusal(t *testing.T) {
+	working, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer working.Close()
+	_, port, _ := net.SplitHostPort(working.Addr().String())
+
+	const unroutable = "224.0.0.1" // Linux refuses TCP to a multicast address, and sends nothing
+	names := Names{Resolve: func(context.Context, string) ([]string, error) {
+		return []string{unroutable, "127.0.0.3"}, nil
+	}}
+	_, err = names.Dial(t.Context(), "a.test:"+port, 0)
+	require.ErrorIs(t, err, syscall.ECONNREFUSED)
+}

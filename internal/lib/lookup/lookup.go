@@ -16,6 +16,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
@@ -35,8 +36,11 @@ const (
 
 	// Unanswered ends the error of a lookup that is still running.
 	Unanswered = "the name servers have not answered yet"
-	// Advice is for a caller whose own timeout has ended during a lookup.
-	Advice = "check the name servers, allow a longer timeout, or use IP addresses"
+	// SlowAdvice is for a lookup that has timed out, or during which its caller's timeout ended.
+	SlowAdvice = "check the name servers, allow a longer timeout, or use IP addresses"
+	// FailureAdvice is for a lookup that has failed promptly. Docker's name server may report the
+	// name of a stopped container in that way.
+	FailureAdvice = "start the node if its container is stopped, or check the name servers"
 )
 
 // Func returns the IP addresses of a host name.
@@ -102,23 +106,36 @@ func (n *Names) Start(address string) *Lookup {
 		// An earlier failure, such as a name that does not exist, says more than the wait.
 		l.last, l.pending = previous.ips, cmp.Or(previous.err, l.pending)
 		l.lastErr = previous.err
-		if IsServerFailure(previous.err) {
+		if isServerFailure(previous.err) {
 			l.last = previous.last
 		}
 	}
 	n.latest[address] = l
 	resolve := n.Resolve
 	if resolve == nil {
-		resolve = net.DefaultResolver.LookupHost
+		resolve = resolveBySystem
 	}
 	go func() {
 		defer finish()
 		ctx, cancel := context.WithTimeout(cmp.Or(n.Lifetime, context.Background()), Timeout)
 		defer cancel()
 		l.ips, l.err = resolve(ctx, host)
+		if l.err == nil && len(l.ips) == 0 {
+			l.err = &net.DNSError{Name: host, Err: "the name has no address", IsNotFound: true}
+		}
 		l.ended = time.Now()
 	}()
 	return l
+}
+
+// resolveBySystem is the default Func. Unlike LookupHost, LookupIPAddr also sorts the addresses
+// from /etc/hosts, so that those without a route come last.
+func resolveBySystem(ctx context.Context, host string) (ips []string, err error) {
+	found, err := net.DefaultResolver.LookupIPAddr(ctx, host)
+	for _, ip := range found {
+		ips = append(ips, ip.String())
+	}
+	return ips, err
 }
 
 func (n *Names) find(address string) *Lookup {
@@ -142,7 +159,8 @@ func (n *Names) Err(address string) error {
 }
 
 // Dial is socket.Dial with a lookup that outlasts ctx. Like net.Dialer, it races the IP addresses,
-// and returns the first connection or else the error of the first address.
+// and returns the first connection. Without one, it prefers "connection refused" to the errors of
+// other addresses, since that shows that the process has exited.
 func (n *Names) Dial(ctx context.Context, address string, userTimeout time.Duration) (net.Conn, error) {
 	ips, err := n.Start(address).Addresses(ctx)
 	if err != nil {
@@ -170,15 +188,31 @@ func (n *Names) Dial(ctx context.Context, address string, userTimeout time.Durat
 	for len(conns) > 1 {
 		(<-conns).Close()
 	}
-	if len(conns) == 0 {
-		return nil, errs[0]
+	if len(conns) == 1 {
+		return <-conns, nil
 	}
-	return <-conns, nil
+	for _, err := range errs {
+		if errors.Is(err, syscall.ECONNREFUSED) {
+			return nil, err
+		}
+	}
+	return nil, errs[0]
 }
 
-// IsServerFailure reports whether err is from a lookup that is slow or has failed, except for a
+// Advice returns what to do about err if the name servers may have caused it, and otherwise "".
+func Advice(err error) string {
+	if !isServerFailure(err) {
+		return ""
+	}
+	if failure, _ := errors.AsType[*net.DNSError](err); failure.IsTimeout {
+		return SlowAdvice
+	}
+	return FailureAdvice
+}
+
+// isServerFailure reports whether err is from a lookup that is slow or has failed, except for a
 // name that does not exist.
-func IsServerFailure(err error) bool {
+func isServerFailure(err error) bool {
 	failure, ok := errors.AsType[*net.DNSError](err)
 	return ok && !failure.IsNotFound
 }
@@ -200,7 +234,7 @@ func (l *Lookup) Wait(ctx context.Context, limit time.Duration) ([]string, error
 // Addresses is Wait, except that it returns the name's last addresses, if there are any, as soon as
 // the lookup is slow or the name servers have failed.
 func (l *Lookup) Addresses(ctx context.Context) ([]string, error) {
-	if _, err := l.Wait(ctx, slowAfter-time.Since(l.began)); IsServerFailure(err) && l.last != nil {
+	if _, err := l.Wait(ctx, slowAfter-time.Since(l.began)); isServerFailure(err) && l.last != nil {
 		l.usedLast.Store(true)
 		return l.last, nil
 	}

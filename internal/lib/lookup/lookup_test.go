@@ -89,3 +89,10 @@ func TestWhenTheLastAddressIsUsed(t *testing.T) {
 		})
 	}
 }
+
+func TestANameWithoutAddressesIsAnError(t *testing.T) {
+	names := Names{Resolve: new(server).resolve}
+	_, err := names.Dial(t.Context(), "a.test:1", 0)
+	require.EqualError(t, err, "lookup a.test: the name has no address")
+	require.Empty(t, Advice(err), "the name servers have answered")
+}

@@ -80,8 +80,8 @@ type nodeStatus struct {
 	members []*kvpb.Member
 	// unauthenticated is set if the node responded, but does not know the caller.
 	unauthenticated bool
-	// unresolved is set if the name servers gave no answer for the endpoint.
-	unresolved bool
+	// lookupAdvice is set if the name servers gave no answer for the endpoint.
+	lookupAdvice string
 	// named is set if the user gave the address, and foreign if it leads to another cluster.
 	named, foreign bool
 	// answered is when the status has arrived, or the zero time.
@@ -235,7 +235,7 @@ func (n *nodeStatus) query(timeout cli.DialTimeout, security []grpc.DialOption) 
 	ctx, cancel, err := timeout(n.Endpoint)
 	defer cancel()
 	if err != nil {
-		n.Error, n.unresolved = "no answer: "+err.Error(), lookup.IsServerFailure(err)
+		n.Error, n.lookupAdvice = "no answer: "+err.Error(), lookup.Advice(err)
 		return nil
 	}
 	target := n.Endpoint
@@ -302,18 +302,19 @@ func (s *clusterStatus) computeLeaderAndLag() {
 
 // exitError returns the command's error if the cluster needs an operator.
 func (s *clusterStatus) exitError() error {
-	answered := 0
+	answered, lookupAdvice := 0, ""
 	for _, n := range s.Nodes {
 		if n.Error == "" {
 			answered++
 		}
+		lookupAdvice = cmp.Or(lookupAdvice, n.lookupAdvice)
 	}
 	switch {
 	case answered == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.unauthenticated }):
 		return exit.New(exit.Unavailable, "set "+cli.TokenVariable+" or pass --token-file",
 			"the nodes require a token or a certificate that is on their access list")
-	case answered == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.unresolved }):
-		return exit.New(exit.Unavailable, lookup.Advice, "no node answers: a name lookup is slow or fails")
+	case answered == 0 && lookupAdvice != "":
+		return exit.New(exit.Unavailable, lookupAdvice, "no node answers: a name lookup is slow or fails")
 	case answered == 0:
 		return exit.New(exit.Unavailable, "check that nodes run, or name others with --endpoint", "no node answers")
 	case s.hasContradiction():
