@@ -211,6 +211,7 @@ func (c *Client) attempt(ctx context.Context, req *call) {
 	if !req.answered.Load() {
 		req.setFailure(policy.LostAnswer())
 	}
+	n.recheckPort(ctx, req)
 	c.submitAnswer(ctx, req)
 }
 

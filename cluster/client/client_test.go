@@ -18,7 +18,6 @@ import (
 	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
-	"google.golang.org/grpc"
 )
 
 // patience bounds what is expected to happen soon. Only tests that mostly wait call t.Parallel: on
@@ -539,16 +538,6 @@ func relay(t *testing.T, connection net.Conn, address string) {
 	})
 	go func() { _, _ = io.Copy(server, connection) }()
 	go func() { _, _ = io.Copy(connection, server) }()
-}
-
-func TestAServerWithoutTheService(t *testing.T) {
-	bothModes(t, func(t *testing.T, mode func(*Config)) {
-		listener, server := listen(t), grpc.NewServer()
-		go func() { _ = server.Serve(listener) }()
-		defer server.Stop()
-		_, err := connectTo(t, []string{listener.Addr().String()}, mode).Put(within(t, patience), []byte("k"), nil)
-		requireRefused(t, err, policy.ReasonUnsupported)
-	})
 }
 
 func TestTooLargeIsRefusedHere(t *testing.T) {

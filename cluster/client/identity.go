@@ -106,7 +106,7 @@ func (c *Client) identify(number int) error {
 	r, err := n.members(c.context, timeout)
 	switch id := c.identity.Load(); {
 	case status.Code(err) == codes.Unimplemented:
-		return nil
+		return n.checkPort(c.context, timeout)
 	case status.Code(err) == codes.Unauthenticated && id.instances != "":
 		// A denial ends the call, so it must not be foreign. A node checks the identity first.
 		r, err = n.members(id.attach(c.context), timeout)

@@ -73,7 +73,7 @@ type result struct {
 	leader                               leaderHint
 	revision                             uint64
 	conditionFailed, found               bool
-	lookupAdvice                         string // set if the name servers gave no address for the node
+	lookupAdvice                         string // set if the name servers gave no address
 	value                                []byte
 	createRevision, modRevision, version uint64
 	session, window                      uint64

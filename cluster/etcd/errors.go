@@ -10,6 +10,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/internal/wrongport"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
@@ -96,7 +97,7 @@ func Invalid(err error) error {
 // instead.
 func Unimplemented(fullMethod string) error {
 	advice := "Lockstep does not have this method"
-	switch {
+	switch right, isKnown := wrongport.OfMethod(fullMethod); {
 	case fullMethod == "/etcdserverpb.Auth/AuthEnable":
 		advice = "Lockstep checks clients if it has an access list: create one with `lockstep token NAME --role admin " +
 			"--file FILE`, and restart each node with --server-access-file FILE"
@@ -108,8 +109,8 @@ func Unimplemented(fullMethod string) error {
 			"adds a caller, and prints its password"
 	case fullMethod == "/etcdserverpb.Maintenance/Downgrade":
 		advice = "Lockstep has no downgrade to a version of etcd"
-	case strings.HasPrefix(fullMethod, "/lockstep."):
-		advice = "this address serves etcd's API: use the node's gRPC address"
+	case isKnown && right != wrongport.Etcd:
+		advice = wrongport.Etcd.Advice(right)
 	}
 	return status.Error(codes.Unimplemented, "etcdserver: "+advice)
 }

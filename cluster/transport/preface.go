@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/peering"
+	"github.com/lockstepdb/lockstep/internal/wrongport"
 	"google.golang.org/grpc/credentials"
 	grpcpeer "google.golang.org/grpc/peer"
 )
@@ -93,6 +94,9 @@ func (t *Transport) dispatch(backlog *backlogConn, info inboundInfo) error {
 	in := info.conn
 	var theirs preface
 	if _, err := io.ReadFull(in.Conn, theirs[:]); err != nil { // gRPC's handshake deadline applies
+		return err
+	}
+	if err := wrongport.Peer.RefuseHTTP1(in.Conn, theirs[:]); err != nil {
 		return err
 	}
 	k := LinkKind(theirs[len(directPreface)])

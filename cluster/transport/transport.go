@@ -17,6 +17,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/certificate"
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
+	"github.com/lockstepdb/lockstep/internal/wrongport"
 )
 
 // Handler is the interface through which the transport calls the node's driver. Its methods are
@@ -122,6 +123,7 @@ func New(o Options) *Transport {
 		grpc.ConnectionTimeout(handshakeTimeout),
 		grpc.MaxConcurrentStreams(1), // each link has its own connection
 		grpc.WaitForHandlers(true),
+		grpc.UnknownServiceHandler(wrongport.Peer.HandleUnknownMethod),
 		// Close connections without a stream: they are abandoned, or not from a peer.
 		grpc.KeepaliveParams(keepalive.ServerParameters{
 			MaxConnectionIdle: peerSilenceMax, Time: 2 * peerSilenceMax, Timeout: peerSilenceMax,

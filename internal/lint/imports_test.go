@@ -111,7 +111,7 @@ func TestTheProductImportsNoTool(t *testing.T) {
 	inRoot(t)
 	product := []string{
 		"kv", "cluster", "internal/engine", "internal/kvconvert", "internal/lib", "internal/peering",
-		"internal/overload", "internal/statustext",
+		"internal/overload", "internal/statustext", "internal/wrongport",
 	}
 	for _, dir := range product {
 		require.DirExists(t, dir, "a part of the product has moved; correct the list")

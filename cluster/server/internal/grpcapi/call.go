@@ -114,7 +114,7 @@ func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context,
 	f := p.AuthInfo.(frameAuthInfo).conn
 	if k == service.MethodOther {
 		f.openStream(nil)
-		return ctx, nil // it gets no handler
+		return ctx, nil // its handler only returns an error
 	}
 	c := &callState{
 		Context: ctx, s: s, conn: f, stream: f.lastOpened, method: k,

@@ -68,10 +68,7 @@ func (s *Server) interceptEtcdStream(
 	impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler,
 ) error {
 	c := callOf(stream.Context())
-	switch {
-	case c == nil: // a method that does not exist
-		return handle(impl, stream)
-	case !c.etcdCaller().RequiresLeader:
+	if impl == nil || !c.etcdCaller().RequiresLeader {
 		return s.interceptStream(impl, stream, info, handle)
 	}
 	return s.interceptStream(impl, stream, info, func(impl any, stream grpc.ServerStream) error {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/portmux"
+	"github.com/lockstepdb/lockstep/internal/wrongport"
 	"golang.org/x/net/http2"
 	"google.golang.org/grpc/credentials"
 )
@@ -133,6 +134,13 @@ func (c frameCredentials) ServerHandshake(raw net.Conn) (conn net.Conn, info cre
 		Conn: conn, client: raw.(*admission.Connection), in: bufio.NewReaderSize(conn, idleReadBufferBytes),
 		unread: len(http2.ClientPreface), receivers: map[uint32]*callState{}, senders: map[uint32]*sender{},
 		streams: map[uint32]*callState{}, uncountedEnded: make(chan struct{}, 1),
+	}
+	first, err := f.in.Peek(wrongport.FirstBytes) // gRPC's handshake deadline applies
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := wrongport.GRPC.RefuseHTTP1(conn, first); err != nil {
+		return nil, nil, err
 	}
 	f.bufferHold.Quota = c.buffers
 	return f, frameAuthInfo{info, f}, nil

@@ -113,6 +113,9 @@ const ReauthorizeInterval = time.Second
 func (s *Server) interceptStream(
 	impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler,
 ) (err error) {
+	if impl == nil { // a method that this port does not have
+		return handle(impl, stream)
+	}
 	start, ctx := time.Now(), stream.Context()
 	c := callOf(ctx)
 	if c.gateway != nil { // Invoke does the rest

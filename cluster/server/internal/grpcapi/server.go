@@ -8,6 +8,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/internal/lib/kvstorepb"
+	"github.com/lockstepdb/lockstep/internal/wrongport"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
@@ -63,7 +64,8 @@ func (s *Server) grpcCredentials() credentials.TransportCredentials {
 
 // NewNativeServer returns the server of Lockstep's own API, which also has kv-store's service.
 func (s *Server) NewNativeServer() *grpc.Server {
-	g := s.newGRPCServer(s.StreamsMax, grpc.StreamInterceptor(s.interceptStream))
+	g := s.newGRPCServer(s.StreamsMax, grpc.StreamInterceptor(s.interceptStream),
+		grpc.UnknownServiceHandler(wrongport.GRPC.HandleUnknownMethod))
 	g.RegisterService(s.withAuth(&kvpb.KV_ServiceDesc), kvService{s: s})
 	g.RegisterService(s.withAuth(&kvpb.Lease_ServiceDesc), leaseService{s: s})
 	g.RegisterService(s.withAuth(&kvpb.TTL_ServiceDesc), ttlService{s: s})

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
+	"github.com/lockstepdb/lockstep/internal/wrongport"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
@@ -47,6 +48,11 @@ func (s *Server) adminMux() http.Handler {
 		writeBody(w, plainText, []byte("ready\n"))
 	})
 	mux.HandleFunc("GET /raft", s.serveRaft)
+	for prefix, right := range map[string]wrongport.Port{KeyPrefix: wrongport.HTTP, etcdPrefix: wrongport.Etcd} {
+		mux.HandleFunc(prefix, func(w http.ResponseWriter, _ *http.Request) {
+			http.Error(w, wrongport.Admin.Advice(right), http.StatusNotFound)
+		})
+	}
 	if s.Gatherer != nil {
 		mux.Handle("GET /metrics", promhttp.HandlerFor(s.Gatherer, promhttp.HandlerOpts{EnableOpenMetrics: true}))
 	}

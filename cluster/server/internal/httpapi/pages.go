@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/keybrowser"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/internal/engine"
+	"github.com/lockstepdb/lockstep/internal/wrongport"
 )
 
 // pages has the handlers of probes, documentation and the key browser, which need no
@@ -48,7 +49,13 @@ func (x *exchange) servePage() {
 	serve(x)
 }
 
+// etcdPrefix begins the paths of etcd's JSON gateway, which only etcd's port serves.
+const etcdPrefix = "/v3/"
+
 func (x *exchange) explainUnknownPath() string {
+	if strings.HasPrefix(x.path, etcdPrefix) {
+		return "Wrong port: " + wrongport.HTTP.Advice(wrongport.Etcd) + "."
+	}
 	if strings.TrimSuffix(x.path, "/") != "/metrics" {
 		return "Keys are under " + KeyPrefix + ", the API's description under /docs/."
 	}
