@@ -5,6 +5,7 @@ import "github.com/lockstepdb/lockstep/internal/peering"
 // saveRecord saves the node's crosscheck.Record, as package host does every second and when it
 // stops. Only a power loss ends the process, which the result reports.
 func (p *process) saveRecord() bool {
+	p.checkNoPeerIsIgnored()
 	alarms := p.w.contradictions.checkNoFalseAlarm(p)
 	if !p.runsOlderRelease() && p.store.SaveRecord(p.node.Record()) == nil {
 		p.saved, p.alarms = p.heard, alarms

@@ -291,6 +291,7 @@ func (l *loop) publishStatus(now int64, tick bool) {
 	l.host.server.SetMemoryShort(l.replica.Node().MemoryUse().Short)
 	l.memberLog.update(l.host.log, l.host.metrics.slowHandOvers, &s)
 	l.stallLog.update(l.host.log, &s)
+	l.host.ignoredPeers.update(l.host.log, &s)
 	if l.unready.Over(now, s.KeepsUp) {
 		l.host.watches.cancelAllUnready()
 	}

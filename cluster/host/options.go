@@ -129,7 +129,7 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		Acquaintances: &h.peerDirectory, AdminNames: configuredHostNames(c), Settings: d.Settings,
 		Warnings: h.configWarnings(), EtcdTxnOperationsMax: c.Server.EtcdTxnOperationsMax,
 		EtcdRegistry: h.metrics.etcd.registry, AllowedHosts: c.Server.AllowedHosts,
-		WatchersMax: c.Server.WatchersMax, Pending: h.queue.unanswered, CertificateWarnings: h.certificateWarnings,
+		WatchersMax: c.Server.WatchersMax, Pending: h.queue.unanswered, CertificateWarnings: h.changingWarnings,
 	}
 }
 
@@ -158,6 +158,15 @@ func (h *Host) configWarnings() []string {
 	warnings := config.SecurityWarnings(&h.config)
 	if h.loopbackWarning != "" {
 		warnings = append(warnings, h.loopbackWarning)
+	}
+	return warnings
+}
+
+// changingWarnings returns the warnings for the status that begin and end while the node runs.
+func (h *Host) changingWarnings() []string {
+	warnings := h.certificateWarnings()
+	if text := h.ignoredPeers.warning.Load(); text != nil {
+		warnings = append(warnings, *text)
 	}
 	return warnings
 }

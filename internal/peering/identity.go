@@ -214,15 +214,25 @@ func (i *Identity) Verify(h *Hello) error {
 		return OtherInstance(h.Node, i.own.Node)
 	}
 	if h.Founding != 0 && i.foundingDigest != 0 && h.Founding != i.foundingDigest {
-		return i.refuse(h, RefusedFounding, "its list of founding nodes and their addresses is not that "+
-			"of node %d, or one was not restored from the other's backup: "+
-			"configure the same list on both, and restore the same file with the same --again on all nodes, or none "+
-			"(a file of etcd also with the same kv settings)", i.number())
+		return i.refuseOtherFounders(h)
 	}
 	if !i.formed {
 		return i.recordFounder(h)
 	}
 	return i.verifyMember(h)
+}
+
+// refuseOtherFounders returns the refusal of a node that has another list of founding nodes.
+func (i *Identity) refuseOtherFounders(h *Hello) error {
+	number := cluster.NodeNumber(h.Node)
+	if _, isMember := i.membership.FindNode(number); i.formed && !isMember {
+		return i.refuse(h, RefusedFounding, "it is not a member, and the founding nodes of node %d were fixed at "+
+			"its first start, whatever peers says now: %s", i.number(), joinAdvice(number))
+	}
+	return i.refuse(h, RefusedFounding, "its list of founding nodes and their addresses is not that "+
+		"of node %d, or one was not restored from the other's backup: "+
+		"configure the same list on both, and restore the same file with the same --again on all nodes, or none "+
+		"(a file of etcd also with the same kv settings)", i.number())
 }
 
 // recordFounder durably records the data directory id (instance) of the node that sent the

@@ -72,7 +72,8 @@ type Options struct {
 	Settings []statuspage.Setting
 	// Warnings about the configuration appear in Status and on the status page. Default none.
 	Warnings []string
-	// CertificateWarnings returns further warnings, which change while the node runs. Default nil.
+	// CertificateWarnings returns further warnings that change while the node runs, such as those
+	// about certificates. Default nil.
 	CertificateWarnings func() []string
 	// Waiting returns why the node cannot use its data directory and waits to be replaced, or "".
 	// Default nil: it never waits.
