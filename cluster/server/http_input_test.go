@@ -164,7 +164,7 @@ func TestNextLinksAfterLongKeys(t *testing.T) {
 func TestTheIndexNamesEveryPath(t *testing.T) {
 	_, index := start(t, nil).send("GET /", "", "-")
 	words := strings.Fields(index)
-	for path := range readSpec(t).at("paths").(map[string]any) {
+	for path := range loadOpenAPI(t).Paths.Map() {
 		if path != "/" {
 			require.Contains(t, words, path)
 		}

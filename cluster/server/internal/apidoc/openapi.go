@@ -9,8 +9,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Source is the OpenAPI document. It is written by hand, and a test checks every documented
-// response against the handlers.
+// Source is the OpenAPI document. It is written by hand, and a test validates requests and
+// responses of every operation against it.
 //
 //go:embed openapi.yaml
 var Source []byte

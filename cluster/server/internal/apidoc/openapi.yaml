@@ -26,6 +26,9 @@ info:
     an unknown `Lockstep-` header. In a query, a plus sign means a space, so write `%2B` for a plus sign in a key. A
     semicolon, and quotes around a key, must be percent-encoded too.
 
+    Any route may also respond with 403 (`server.allowed-hosts`), 431 or 500. Every path answers OPTIONS. The node
+    continues a trace from the headers `traceparent` and `tracestate`.
+
     If the node has an access list, send a token as `Authorization: Bearer TOKEN`, or present a client certificate. If a
     proxy needs `Authorization` for its own password, send `Lockstep-Token: TOKEN` instead. Clients keep that header
     when they follow a redirect, so send it only to servers that you trust.
@@ -42,9 +45,9 @@ tags:
   - name: probes
     description: |
       These routes are for load balancers and orchestrators. The node's admin address also serves `/livez` and
-      `/readyz`, without TLS, and lists its other paths at `/`.
+      `/readyz`, without TLS, and lists its other paths at `/`. Each route also answers HEAD.
   - name: description
-    description: These routes serve this description and the key browser.
+    description: These routes serve this description and the key browser. Each route also answers HEAD.
 paths:
   /v1/{key}:
     parameters:
@@ -84,6 +87,7 @@ paths:
         "414": { $ref: "#/components/responses/keyTooLong" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
+        default: { $ref: "#/components/responses/other" }
     head:
       operationId: head
       tags: [keys]
@@ -119,6 +123,7 @@ paths:
         "414": { $ref: "#/components/responses/keyTooLong" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
+        default: { $ref: "#/components/responses/other" }
     put:
       operationId: put
       tags: [keys]
@@ -132,7 +137,7 @@ paths:
         - name: lease
           in: query
           description: Attach the key to this lease. A PUT without `lease` or `ttl` detaches the key from its lease.
-          schema: { type: string, pattern: "^[1-9][0-9]*$" }
+          schema: { type: string }
         - name: ttl
           in: query
           description: |
@@ -186,12 +191,14 @@ paths:
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
         "507": { $ref: "#/components/responses/full" }
+        default: { $ref: "#/components/responses/other" }
     delete:
       operationId: delete
       tags: [keys]
       summary: Delete a key
       parameters:
         - $ref: "#/components/parameters/ifMatch"
+        - $ref: "#/components/parameters/ifNoneMatchWrite"
         - $ref: "#/components/parameters/session"
         - $ref: "#/components/parameters/sequence"
         - $ref: "#/components/parameters/acknowledged"
@@ -214,6 +221,8 @@ paths:
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
+        "507": { $ref: "#/components/responses/full" }
+        default: { $ref: "#/components/responses/other" }
   /keys:
     get:
       operationId: list
@@ -288,6 +297,7 @@ paths:
         "410": { $ref: "#/components/responses/compacted" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
+        default: { $ref: "#/components/responses/other" }
     delete:
       operationId: deleteRange
       tags: [keys]
@@ -332,6 +342,7 @@ paths:
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
         "507": { $ref: "#/components/responses/full" }
+        default: { $ref: "#/components/responses/other" }
   /txn:
     post:
       operationId: txn
@@ -343,8 +354,8 @@ paths:
         twice, or both put and deleted.
 
         The body is JSON or the short form of `lockstep kv txn`, in UTF-8 or UTF-16. In JSON, bytes that are not UTF-8
-        go into `key_base64`, `value_base64` and so on. The node refuses unknown, repeated and `null` members. A lease id in hexadecimal needs
-        `0x` if it contains no letter.
+        go into `key_base64`, `value_base64` and so on, and a number may be a string of digits. The node refuses
+        unknown, repeated and `null` members. A lease id in hexadecimal needs `0x` if it contains no letter.
       parameters:
         - $ref: "#/components/parameters/session"
         - $ref: "#/components/parameters/sequence"
@@ -371,15 +382,16 @@ paths:
         "400": { $ref: "#/components/responses/invalid" }
         "401": { $ref: "#/components/responses/unauthenticated" }
         "403": { $ref: "#/components/responses/permissionDenied" }
-        "404": { $ref: "#/components/responses/leaseNotFound" }
-        "409": { $ref: "#/components/responses/sequence" }
-        "410": { $ref: "#/components/responses/sessionExpired" }
+        "404": { $ref: "#/components/responses/txnNotFound" }
+        "409": { $ref: "#/components/responses/txnConflict" }
+        "410": { $ref: "#/components/responses/txnGone" }
         "411": { $ref: "#/components/responses/lengthRequired" }
         "415": { $ref: "#/components/responses/contentCoding" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
         "507": { $ref: "#/components/responses/full" }
+        default: { $ref: "#/components/responses/other" }
   /compact:
     post:
       operationId: compact
@@ -405,11 +417,12 @@ paths:
         "400": { $ref: "#/components/responses/invalid" }
         "401": { $ref: "#/components/responses/unauthenticated" }
         "403": { $ref: "#/components/responses/permissionDenied" }
-        "409": { $ref: "#/components/responses/futureRevision" }
+        "409": { $ref: "#/components/responses/compactConflict" }
         "410": { $ref: "#/components/responses/compacted" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
+        default: { $ref: "#/components/responses/other" }
   /limits:
     get:
       operationId: getLimits
@@ -428,6 +441,28 @@ paths:
         "403": { $ref: "#/components/responses/permissionDenied" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
+        default: { $ref: "#/components/responses/other" }
+    head:
+      operationId: headLimits
+      tags: [keys]
+      summary: Request the shared limits without the body
+      parameters:
+        - $ref: "#/components/parameters/requestId"
+      responses:
+        "200":
+          description: The headers of a GET.
+          headers:
+            Lockstep-Revision: { $ref: "#/components/headers/revision" }
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
+          content:
+            application/json: {}
+        "307": { $ref: "#/components/responses/redirect" }
+        "400": { $ref: "#/components/responses/invalid" }
+        "401": { $ref: "#/components/responses/unauthenticated" }
+        "403": { $ref: "#/components/responses/permissionDenied" }
+        "429": { $ref: "#/components/responses/overloaded" }
+        "503": { $ref: "#/components/responses/unavailable" }
+        default: { $ref: "#/components/responses/other" }
     put:
       operationId: setLimits
       tags: [keys]
@@ -446,11 +481,14 @@ paths:
         "400": { $ref: "#/components/responses/invalid" }
         "401": { $ref: "#/components/responses/unauthenticated" }
         "403": { $ref: "#/components/responses/permissionDenied" }
+        "409": { $ref: "#/components/responses/membersBehind" }
         "411": { $ref: "#/components/responses/lengthRequired" }
+        "413": { $ref: "#/components/responses/limitsTooLong" }
         "415": { $ref: "#/components/responses/contentCoding" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
+        default: { $ref: "#/components/responses/other" }
   /watch:
     get:
       operationId: watch
@@ -531,15 +569,18 @@ paths:
         - $ref: "#/components/parameters/requestId"
       responses:
         "200":
-          description: The stream of changes.
+          description: The stream of changes. The schema describes one line, or the `data` of one event.
           headers:
             Lockstep-Instance: { $ref: "#/components/headers/instance" }
-            Lockstep-Revision: { $ref: "#/components/headers/revision" }
+            Lockstep-Revision:
+              description: The revision after which the watch begins. A refusal as an `end` event lacks it.
+              schema: { type: string, pattern: "^(0|[1-9][0-9]*)$" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             application/x-ndjson:
               schema: { $ref: "#/components/schemas/Changes" }
-            text/event-stream: {}
+            text/event-stream:
+              schema: { $ref: "#/components/schemas/Changes" }
         "400": { $ref: "#/components/responses/invalid" }
         "401": { $ref: "#/components/responses/unauthenticated" }
         "403": { $ref: "#/components/responses/permissionDenied" }
@@ -547,6 +588,7 @@ paths:
         "410": { $ref: "#/components/responses/compacted" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
+        default: { $ref: "#/components/responses/other" }
   /leases:
     post:
       operationId: grantLease
@@ -589,6 +631,7 @@ paths:
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
         "507": { $ref: "#/components/responses/full" }
+        default: { $ref: "#/components/responses/other" }
     get:
       operationId: listLeases
       tags: [leases]
@@ -623,6 +666,7 @@ paths:
         "403": { $ref: "#/components/responses/permissionDenied" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
+        default: { $ref: "#/components/responses/other" }
   /leases/{lease}:
     parameters: &lease
       - name: lease
@@ -652,6 +696,7 @@ paths:
         "404": { $ref: "#/components/responses/leaseNotFound" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
+        default: { $ref: "#/components/responses/other" }
     delete:
       operationId: revokeLease
       tags: [leases]
@@ -673,9 +718,11 @@ paths:
         "401": { $ref: "#/components/responses/unauthenticated" }
         "403": { $ref: "#/components/responses/permissionDenied" }
         "404": { $ref: "#/components/responses/leaseNotFound" }
+        "409": { $ref: "#/components/responses/membersBehind" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
+        default: { $ref: "#/components/responses/other" }
   /leases/{lease}/keep-alive:
     parameters: *lease
     post:
@@ -702,9 +749,11 @@ paths:
         "401": { $ref: "#/components/responses/unauthenticated" }
         "403": { $ref: "#/components/responses/permissionDenied" }
         "404": { $ref: "#/components/responses/leaseNotFound" }
+        "409": { $ref: "#/components/responses/membersBehind" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
+        default: { $ref: "#/components/responses/other" }
   /sessions:
     post:
       operationId: openSession
@@ -739,6 +788,7 @@ paths:
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
+        default: { $ref: "#/components/responses/other" }
   /sessions/{session}:
     parameters:
       - name: session
@@ -766,6 +816,7 @@ paths:
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
+        default: { $ref: "#/components/responses/other" }
   /livez:
     get:
       operationId: livez
@@ -774,11 +825,16 @@ paths:
       description: |
         Use this for liveness and startup probes. It does not depend on the cluster, so the loss of a quorum restarts no
         process.
+      parameters:
+        - $ref: "#/components/parameters/requestId"
       responses:
         "200":
           description: The process serves.
+          headers:
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             text/plain: {}
+        default: { $ref: "#/components/responses/other" }
   /readyz:
     get:
       operationId: readyz
@@ -789,25 +845,35 @@ paths:
         stopping, has asked the leader what is committed within the last six election timeouts, and has applied all of
         that. A follower that forwards writes also needs a working link for that to the leader. Without a quorum, no
         node is ready.
+      parameters:
+        - $ref: "#/components/parameters/requestId"
       responses:
         "200":
           description: The node is ready.
+          headers:
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             text/plain: {}
         "503":
           description: The node is not ready, and the body says why.
           headers:
             Retry-After: { $ref: "#/components/headers/retryAfter" }
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             text/plain: {}
+        default: { $ref: "#/components/responses/other" }
   /healthz:
     get:
       operationId: healthz
       tags: [probes]
       summary: Check readiness, with details in JSON
+      parameters:
+        - $ref: "#/components/parameters/requestId"
       responses:
         "200":
           description: The node is ready.
+          headers:
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Health" }
@@ -815,44 +881,66 @@ paths:
           description: The node is not ready.
           headers:
             Retry-After: { $ref: "#/components/headers/retryAfter" }
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Health" }
+        default: { $ref: "#/components/responses/other" }
   /openapi.yaml:
     get:
       operationId: openapiYaml
       tags: [description]
       summary: Get this description as YAML
+      parameters:
+        - $ref: "#/components/parameters/requestId"
       responses:
         "200":
           description: The document, in OpenAPI 3.1.
+          headers:
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             application/yaml: {}
+        default: { $ref: "#/components/responses/other" }
   /openapi.json:
     get:
       operationId: openapiJson
       tags: [description]
       summary: Get this description as JSON
+      parameters:
+        - $ref: "#/components/parameters/requestId"
       responses:
         "200":
           description: The document, in OpenAPI 3.1.
+          headers:
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
-            application/json: {}
+            application/json:
+              schema: { type: object }
+        default: { $ref: "#/components/responses/other" }
   /docs/:
     get:
       operationId: docs
       tags: [description]
       summary: Get this description as a web page
+      description: The paths `/docs`, `/swagger`, `/swagger/` and `/swagger/index.html` redirect here with 301.
+      parameters:
+        - $ref: "#/components/parameters/requestId"
       responses:
         "200":
           description: The page, which works offline.
+          headers:
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             text/html: {}
+        default: { $ref: "#/components/responses/other" }
   /ui/:
     get:
       operationId: keyBrowser
       tags: [description]
       summary: Open the key browser
+      description: The path `/ui` redirects here with 302.
+      parameters:
+        - $ref: "#/components/parameters/requestId"
       responses:
         "200":
           description: |
@@ -860,18 +948,23 @@ paths:
           headers:
             X-Frame-Options: { description: No other page may frame this one., schema: { type: string } }
             Referrer-Policy: { description: Links send no referrer., schema: { type: string } }
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             text/html: {}
+        default: { $ref: "#/components/responses/other" }
   /:
     get:
       operationId: index
       tags: [description]
       summary: List the paths
+      parameters:
+        - $ref: "#/components/parameters/requestId"
       responses:
         "200":
           description: The list, as plain text.
           headers:
             Vary: { description: The response depends on `Accept`., schema: { type: string } }
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             text/plain: {}
         "302":
@@ -879,8 +972,10 @@ paths:
           headers:
             Location: { description: "`ui/`", required: true, schema: { type: string } }
             Vary: { description: The response depends on `Accept`., schema: { type: string } }
+            X-Request-Id: { $ref: "#/components/headers/requestId" }
           content:
             text/plain: {}
+        default: { $ref: "#/components/responses/other" }
 security:
   - {}
   - token: []
@@ -977,8 +1072,8 @@ components:
       name: X-Request-Id
       in: header
       description: |
-        The id under which the node logs errors of this request. It may have up to 128 letters, digits and characters of
-        `-_.~:/+=@,`. Otherwise the node generates one.
+        On any route: the id under which the node logs errors of this request. It may have up to 128 letters, digits and
+        characters of `-_.~:/+=@,`. Otherwise the node generates one.
       schema: { type: string, maxLength: 128 }
   headers:
     etag:
@@ -1008,7 +1103,7 @@ components:
       required: true
       schema: { type: string, pattern: "^[1-9][0-9]*$" }
     requestId:
-      description: The request's id in this node's log.
+      description: The request's id in this node's log. Every route returns it.
       required: true
       schema: { type: string }
   responses:
@@ -1076,11 +1171,35 @@ components:
       headers: *errorHeaders
       content: *problem
     otherCluster:
-      description: Refused. The watch began on another cluster.
+      description: Refused. The watch began on another cluster, or some nodes do not support watches.
       headers: *errorHeaders
       content: *problem
     futureRevision:
       description: Refused. The store has only reached `newest_revision`.
+      headers: *errorHeaders
+      content: *problem
+    membersBehind:
+      description: Refused. The nodes in `members_behind` do not support the request.
+      headers: *errorHeaders
+      content: *problem
+    compactConflict:
+      description: Refused. The store has only reached `newest_revision`, or some nodes do not support the request.
+      headers: *errorHeaders
+      content: *problem
+    txnNotFound:
+      description: Refused. There is no such lease, or the key of a put with `keep_value` or `keep_lease` is absent.
+      headers: *errorHeaders
+      content: *problem
+    txnConflict:
+      description: |
+        Refused. The sequence number or request key is not usable, a range asks for a revision after `newest_revision`,
+        or some nodes do not support the request.
+      headers: *errorHeaders
+      content: *problem
+    txnGone:
+      description: |
+        Refused. A range asks for a revision before `oldest_revision`, or the session is unknown. If the session is
+        unknown and this request was a retry, the outcome of the earlier attempt is unknown.
       headers: *errorHeaders
       content: *problem
     lengthRequired:
@@ -1106,6 +1225,10 @@ components:
       content: *problem
     valueTooLong:
       description: Refused. The value is longer than `kv.value-bytes-max`.
+      headers: *errorHeaders
+      content: *problem
+    limitsTooLong:
+      description: Refused. The body is longer than 16 KiB.
       headers: *errorHeaders
       content: *problem
     keyTooLong:
@@ -1151,6 +1274,18 @@ components:
       description: Refused. The store has reached its limit on data, disk space, leases or request keys.
       headers: *retryHeaders
       content: *problem
+    other:
+      description: |
+        The host name is not allowed (403), the headers are too many or too long (431), or the node has hit a bug (500).
+        If the headers are too long or the request is not valid HTTP (400), the body is plain text.
+      headers:
+        X-Request-Id:
+          description: The request's id in this node's log. An error in plain text lacks it.
+          schema: { type: string }
+      content:
+        application/problem+json:
+          schema: { $ref: "#/components/schemas/Problem" }
+        text/plain: {}
   schemas:
     Problem:
       type: object
@@ -1219,46 +1354,115 @@ components:
           items: { $ref: "#/components/schemas/Operation" }
     Compare:
       type: object
-      description: A compare that has only a key holds if that key does not exist.
+      description: A compare that has only a key holds if that key does not exist. On a range it must hold for every key.
       properties:
-        key: { type: string, description: "The key to test." }
-        prefix: { type: string, description: "Instead of `key`: the compare must hold for every key with this prefix." }
-        target: { type: string, enum: [version, create_revision, mod_revision, value, lease], default: version, description: "What to test. A key that does not exist has version 0." }
+        key: &key { type: string, description: "The key, or the start of the range." }
+        key_base64: &base64 { type: string, contentEncoding: base64 }
+        range_end: &rangeEnd { type: string, description: "The end of the range (exclusive). One zero byte sets no bound." }
+        range_end_base64: *base64
+        prefix: &prefix { type: string, description: "Instead of `key`: all keys with this prefix, which may be empty." }
+        prefix_base64: *base64
+        target:
+          type: string
+          enum: [version, create_revision, mod_revision, value, lease]
+          description: What to test. The default is `value` if the compare has a value, and otherwise `version`. An absent key has version 0.
         relation: { type: string, enum: ["=", "!=", "<", ">"], default: "=" }
-        number: { type: integer, format: int64, default: 0, description: "What to compare a version, revision or lease with." }
+        number:
+          description: What to compare a version, revision or lease with. The default is 0.
+          oneOf: &integerOrString
+            - { type: integer, format: int64, minimum: 0 }
+            - { type: string }
         value: { type: string, description: "What to compare the value with." }
+        value_base64: *base64
     Operation:
       type: object
       description: An operation has exactly one of these members.
+      minProperties: 1
+      maxProperties: 1
       properties:
-        put: { type: object, description: "Writes `value` to `key`, optionally with a `lease`. `keep_value` or `keep_lease` leaves that part unchanged. With `previous`, it returns what the key had before." }
-        delete: { type: object, description: "Deletes a `key`, or all keys with a `prefix`. An empty `prefix` deletes all keys. With `previous`, it returns them." }
-        range: { type: object, description: "Reads a `key` or a `prefix`. Its options are `limit`, `reverse`, `keys_only`, `count_only` and `revision`." }
-        transaction: { type: object, description: "A nested transaction." }
+        put: { $ref: "#/components/schemas/PutOperation" }
+        delete: { $ref: "#/components/schemas/DeleteOperation" }
+        range: { $ref: "#/components/schemas/RangeOperation" }
+        transaction: { $ref: "#/components/schemas/Transaction" }
+    PutOperation:
+      type: object
+      properties:
+        key: { type: string }
+        key_base64: *base64
+        value: { type: string }
+        value_base64: *base64
+        lease:
+          description: Attach the key to this lease.
+          oneOf: *integerOrString
+        keep_value: { type: boolean, description: "Leave the value as it is. The key must exist." }
+        keep_lease: { type: boolean, description: "Leave the lease as it is. The key must exist." }
+        previous: { type: boolean, description: "Return what the key had before." }
+    DeleteOperation:
+      type: object
+      properties:
+        key: *key
+        key_base64: *base64
+        range_end: *rangeEnd
+        range_end_base64: *base64
+        prefix: *prefix
+        prefix_base64: *base64
+        previous: { type: boolean, description: "Return the deleted keys." }
+    RangeOperation:
+      type: object
+      properties:
+        key: *key
+        key_base64: *base64
+        range_end: *rangeEnd
+        range_end_base64: *base64
+        prefix: *prefix
+        prefix_base64: *base64
+        revision: { type: integer, format: int64, minimum: 0, description: "Read at this revision. 0 means the newest." }
+        limit: { type: integer, format: int64, minimum: 0, description: "Return at most this many keys. 0 sets no limit." }
+        bytes_max: { type: integer, format: int64, minimum: 0, description: "Return at most this many bytes of keys and values, but at least one key." }
+        reverse: { type: boolean, description: "The last keys come first." }
+        keys_only: { type: boolean, description: "Return the keys with empty values." }
+        count_only: { type: boolean, description: "Return only the number of keys." }
     TxnResult:
       type: object
       required: [succeeded, revision, changed, results]
       properties:
         succeeded: { type: boolean, description: "The compares held, so the store applied `success`." }
         revision: { type: integer, format: int64 }
-        changed: { type: integer, format: int64, description: "How many keys were written or deleted." }
+        changed: { type: integer, format: int64, description: "How many keys were written or deleted. It is 0 in a nested result." }
         reads_unavailable: { type: boolean, description: "The transaction took effect, but results of its reads are missing. They were too large, or the request was a retry and the store can no longer reproduce them." }
         results:
           type: array
-          description: |
-            One result for each operation that was applied. It has the name of the operation, and within that
-            `previous`, `deleted`, `keys` or `count`.
+          description: One result for each operation that was applied. With `reads_unavailable` the array may be empty.
           items: { $ref: "#/components/schemas/Result" }
     Result:
       type: object
-      required: []
+      description: A result has the member of its operation. With `reads_unavailable` it may have none.
       properties:
         put: { $ref: "#/components/schemas/PutResult" }
+        delete: { $ref: "#/components/schemas/DeleteResult" }
+        range: { $ref: "#/components/schemas/RangeResult" }
+        transaction: { $ref: "#/components/schemas/TxnResult" }
     PutResult:
       type: object
-      required: []
       properties:
         previous: { $ref: "#/components/schemas/Item" }
+    DeleteResult:
+      type: object
+      required: [deleted]
+      properties:
+        deleted: { type: integer, format: int64, description: "How many keys were deleted." }
+        previous:
+          type: array
+          items: { $ref: "#/components/schemas/Item" }
+    RangeResult:
+      type: object
+      required: [count, more, keys]
+      properties:
+        count: { type: integer, format: int64, description: "How many keys the range has, regardless of limits." }
+        more: { type: boolean, description: "The range has more keys than were returned." }
+        keys:
+          type: array
+          items: { $ref: "#/components/schemas/Item" }
     Deleted:
       type: object
       required: [revision, deleted]
@@ -1273,22 +1477,22 @@ components:
         oldest_revision: { type: integer, format: int64, description: "The oldest revision that is readable." }
     Limits:
       type: object
-      required: [] # a change has those that it changes
+      description: A response has all members. A request has those that it changes.
       properties:
         history_bytes: { type: integer, format: int64, minimum: 0, description: "How many bytes of recent changes stay readable at older revisions." }
-        history_millis: { type: integer, format: int64, minimum: 0, description: "How long changes stay readable at older revisions." }
+        history_millis: { type: integer, format: int64, minimum: 0, maximum: 315360000000, description: "How long changes stay readable at older revisions." }
         txn_operations: { type: integer, format: int64, minimum: 1, maximum: 4096, description: "How many compares and operations a transaction may have." }
         request_keys: { type: integer, format: int64, minimum: 0, maximum: 16777216, description: "How many request keys the store remembers at a time." }
-        request_key_millis: { type: integer, format: int64, minimum: 0, description: "How long the store remembers a request key." }
+        request_key_millis: { type: integer, format: int64, minimum: 0, maximum: 315360000000, description: "How long the store remembers a request key." }
         leases: { type: integer, format: int64, minimum: 0, maximum: 4194304, description: "How many leases may exist at a time." }
-        lease_millis_min: { type: integer, format: int64, minimum: 1, description: "The shortest time to live of a lease." }
+        lease_millis_min: { type: integer, format: int64, minimum: 1, maximum: 315360000000, description: "The shortest time to live of a lease." }
         history_spare_bytes: { type: integer, format: int64, minimum: 0, description: "How much otherwise unused memory the history may take. If it is 0, the history is fixed: it ends at `history_bytes` or `history_millis`, whichever is reached first. A PUT that sets `history_bytes` or lowers `history_millis` also sets this to 0, unless it has a value for this, too." }
     List:
       type: object
       required: [revision, count]
       properties:
         revision: { type: integer, format: int64, description: "The revision at which all keys were read." }
-        count: { type: integer, format: int64, description: "How many keys the range has, regardless of `limit`." }
+        count: { type: integer, format: int64, description: "How many keys the range has after `skip`, regardless of `limit`." }
         keys:
           type: array
           items: { $ref: "#/components/schemas/Item" }
@@ -1299,16 +1503,15 @@ components:
       required: [create_revision, mod_revision, version]
       properties:
         key: { type: string }
-        key_base64: { type: string }
+        key_base64: *base64
         value: { type: string }
-        value_base64: { type: string }
+        value_base64: *base64
         create_revision: { type: integer, format: int64 }
         mod_revision: { type: integer, format: int64, description: "The revision of the key's last write, which is also its `ETag`." }
         version: { type: integer, format: int64, description: "How often the key was written since it was created." }
         lease: { type: string, description: "The id of the key's lease, if it has one." }
     Changes:
       type: object
-      required: []
       properties:
         revision: { type: integer, format: int64 }
         changes:
@@ -1322,9 +1525,9 @@ components:
       required: [mod_revision]
       properties:
         key: { type: string }
-        key_base64: { type: string }
+        key_base64: *base64
         value: { type: string }
-        value_base64: { type: string }
+        value_base64: *base64
         create_revision: { type: integer, format: int64 }
         mod_revision: { type: integer, format: int64 }
         version: { type: integer, format: int64, description: "How often the key was written since it was created." }
@@ -1345,10 +1548,9 @@ components:
           items: { $ref: "#/components/schemas/LeaseKey" }
     LeaseKey:
       type: object
-      required: []
       properties:
         key: { type: string }
-        key_base64: { type: string }
+        key_base64: *base64
     Leases:
       type: object
       required: [revision, count, leases, more]

@@ -45,8 +45,8 @@ type (
 		Headers                      []fieldView
 	}
 	schemaView struct {
-		Name   string
-		Fields []fieldView
+		Name, Description string
+		Fields            []fieldView
 	}
 	fieldView struct {
 		Name, Place, Kind, Description string
@@ -80,8 +80,8 @@ func (d yamlNode) child(key string) yamlNode {
 	return found
 }
 
-// resolve follows an alias or a $ref. It does not guard against cycles, which the document's test
-// rules out.
+// resolve follows an alias or a $ref. It does not guard against a cycle of bare references, which
+// the document's test rules out.
 func (d yamlNode) resolve() yamlNode {
 	if d.n != nil && d.n.Kind == yaml.AliasNode {
 		d.n = d.n.Alias
@@ -181,14 +181,20 @@ func viewResponse(status string, r yamlNode) responseView {
 	return v
 }
 
+// contentTypes lists the media types of a body, each with the name of its schema if it has one.
 func contentTypes(d yamlNode) string {
 	var types []string
-	d.get("content").each(func(name string, _ yamlNode) { types = append(types, name) })
+	d.get("content").each(func(mediaType string, content yamlNode) {
+		if name := schemaName(content.get("schema")); name != "" {
+			mediaType += " (" + name + ")"
+		}
+		types = append(types, mediaType)
+	})
 	return strings.Join(types, ", ")
 }
 
 func viewSchema(name string, schema yamlNode) schemaView {
-	v := schemaView{Name: name}
+	v := schemaView{Name: name, Description: schema.text("description")}
 	required := map[string]bool{}
 	for _, r := range schema.get("required").items() {
 		required[r.n.Value] = true
@@ -201,10 +207,30 @@ func viewSchema(name string, schema yamlNode) schemaView {
 	return v
 }
 
-// summarizeSchema returns a schema's type or its allowed values, and its default.
+// schemaName returns the name of a schema among the components, or "" if it is defined in place.
+func schemaName(s yamlNode) (found string) {
+	yamlNode{s.root, s.root}.get("components", "schemas").each(func(name string, one yamlNode) {
+		if one.n == s.n {
+			found = name
+		}
+	})
+	return found
+}
+
+// summarizeSchema returns a schema's name, type or allowed values, and its default. It does not
+// descend into a named schema, which may contain itself.
 func summarizeSchema(s yamlNode) string {
+	if name := schemaName(s); name != "" {
+		return name
+	}
 	kind := s.text("type")
+	if kind == "array" {
+		kind = "array of " + summarizeSchema(s.get("items"))
+	}
 	var values []string
+	for _, one := range s.get("oneOf").items() {
+		values = append(values, summarizeSchema(one))
+	}
 	for _, one := range s.get("enum").items() {
 		values = append(values, one.n.Value)
 	}

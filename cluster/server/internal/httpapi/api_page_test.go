@@ -29,9 +29,7 @@ const apiPagePath = "../../../../docs/api.md"
 
 // docs/api.md is generated from the OpenAPI document and from the definitions of the errors.
 func TestAPIPage(t *testing.T) {
-	var page apiPage
-	require.NoError(t, yaml.Unmarshal(apidoc.Source, &page))
-	page.collectRoutes(t)
+	page := parseAPIPage(t)
 	page.Errors = errorEntries(t)
 	form, err := template.New("api.md.tmpl").Funcs(template.FuncMap{
 		"anchor": anchor, "prose": prose, "join": strings.Join,
@@ -39,13 +37,20 @@ func TestAPIPage(t *testing.T) {
 	}).ParseFiles("testdata/api.md.tmpl")
 	require.NoError(t, err)
 	var want strings.Builder
-	require.NoError(t, form.Execute(&want, &page))
+	require.NoError(t, form.Execute(&want, page))
 	if *update {
 		require.NoError(t, os.WriteFile(apiPagePath, []byte(want.String()), 0o644))
 	}
 	got, err := os.ReadFile(apiPagePath)
 	require.NoError(t, err)
 	require.Equal(t, want.String(), string(got), "run make generate")
+}
+
+func parseAPIPage(t *testing.T) *apiPage {
+	var page apiPage
+	require.NoError(t, yaml.Unmarshal(apidoc.Source, &page))
+	page.collectRoutes(t)
+	return &page
 }
 
 // anchor returns what GitHub makes of a heading.
@@ -112,9 +117,10 @@ func (o object) resolve(components map[string]object) object {
 
 type content map[string]struct{ Schema schema }
 
-// Schema returns a link to the JSON object of a body, or "" if the body is not JSON.
+// Schema returns a link to the JSON object of a body, or "" if the page has no such object.
 func (c content) Schema() string {
-	return cmp.Or(c["application/json"].Schema.Kind(), c["application/x-ndjson"].Schema.Kind())
+	ref := cmp.Or(c["application/json"].Schema.Ref, c["application/x-ndjson"].Schema.Ref)
+	return schema{Ref: ref}.Kind()
 }
 
 type schema struct {
@@ -122,6 +128,7 @@ type schema struct {
 	Type, Description, Default, Const string
 	Enum                              []string
 	Items                             *schema
+	OneOf                             []schema `yaml:"oneOf"`
 	Properties                        mapping[schema]
 }
 
@@ -133,8 +140,26 @@ func (s schema) Kind() string {
 		return fmt.Sprintf("[%s](#%s-object)", name, anchor(name))
 	case s.Items != nil:
 		return "array of " + s.Items.Kind()
+	case s.OneOf != nil:
+		var kinds []string
+		for _, one := range s.OneOf {
+			kinds = append(kinds, one.Kind())
+		}
+		return strings.Join(kinds, " or ")
 	}
 	return cmp.Or(s.Values(), s.Type)
+}
+
+// Members returns the rows of an object's table. A member shares its row with its form in base64.
+func (s schema) Members() (rows mapping[schema]) {
+	for _, p := range s.Properties {
+		if strings.HasSuffix(p.Key, "_base64") {
+			rows[len(rows)-1].Key += ", `" + p.Key + "`"
+		} else {
+			rows = append(rows, entry[schema]{"`" + p.Key + "`", p.Value})
+		}
+	}
+	return rows
 }
 
 // Values lists the allowed values, or returns "" if all values of the type are allowed.
@@ -191,7 +216,9 @@ func (p *apiPage) addParameter(r *documentedRoute, parameter object) {
 		return
 	}
 	parameter = parameter.resolve(p.Components.Parameters)
-	r.Common = append(r.Common, parameter)
+	if parameter.Name != service.HeaderRequestID { // every route has it
+		r.Common = append(r.Common, parameter)
+	}
 	if !slices.ContainsFunc(p.Parameters, func(o object) bool { return o.Description == parameter.Description }) {
 		p.Parameters = append(p.Parameters, parameter)
 	}
@@ -203,6 +230,11 @@ func (p *apiPage) addResponse(r *documentedRoute, status string, response object
 			p.Headers = append(p.Headers, entry[object]{h.Key, h.Value.resolve(p.Components.Headers)})
 		}
 	}
+	if status == "default" { // the section on all routes has these errors
+		return
+	}
+	isRequestID := func(h entry[object]) bool { return h.Key == service.HeaderRequestID }
+	response.Headers = slices.DeleteFunc(slices.Clone(response.Headers), isRequestID)
 	if _, isProblem := response.Content["application/problem+json"]; isProblem {
 		r.Errors = append(r.Errors, status)
 	} else {
