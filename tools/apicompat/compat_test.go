@@ -32,7 +32,7 @@ const (
 )
 
 // releases are the commits whose exported names must keep working.
-var releases = []string{"dab7e6b", "c84084d", "b95e3ba5", "1d7094a3"}
+var releases = []string{"dab7e6b", "c84084d", "b95e3ba5", "1d7094a3", "8bd554e9", "90b4dec0", "1fae8d90"}
 
 // api is the importable packages of one version of the module, by import path.
 type api map[string]*types.Package
@@ -125,7 +125,7 @@ func checkOut(t *testing.T, commit string) string {
 		t.Skipf("this copy of the repository lacks commit %s (%s); run git fetch --unshallow", commit, out)
 	}
 	dir := t.TempDir()
-	extract := exec.Command("sh", "-c", `git archive "$0" | tar -x -C "$1"`, commit, dir)
+	extract := exec.Command("sh", "-c", `git archive "$0" ':!*_test.go' ':!*/testdata/*' | tar -x -C "$1"`, commit, dir)
 	extract.Dir = root
 	if out, err := extract.CombinedOutput(); err != nil {
 		t.Fatalf("extract %s: %v: %s", commit, err, out)
@@ -133,15 +133,21 @@ func checkOut(t *testing.T, commit string) string {
 	return dir
 }
 
-// load type-checks the module in dir from source, which is much faster than compiling it.
+// load type-checks the declarations of the module in dir, which is much faster than compiling it.
 func load(t *testing.T, dir string) api {
-	config := &packages.Config{Dir: dir, Mode: packages.LoadAllSyntax &^ packages.NeedTypesInfo,
-		ParseFile: func(set *token.FileSet, name string, source []byte) (*ast.File, error) {
-			return parser.ParseFile(set, name, source, parser.SkipObjectResolution)
-		}}
+	config := &packages.Config{
+		Dir: dir, Mode: packages.LoadAllSyntax &^ packages.NeedTypesInfo, ParseFile: parseDeclarations,
+	}
 	all, err := packages.Load(config, "./...")
-	if err != nil || packages.PrintErrors(all) > 0 {
+	if err != nil {
 		t.Fatalf("%s does not compile: %v", dir, err)
+	}
+	for p := range packages.Postorder(all) {
+		for _, err := range p.Errors {
+			if !unusedImport.MatchString(err.Msg) {
+				t.Fatalf("%s does not compile: %v", dir, err)
+			}
+		}
 	}
 	importable := api{}
 	for _, p := range all {
@@ -150,6 +156,24 @@ func load(t *testing.T, dir string) api {
 		}
 	}
 	return importable
+}
+
+// unusedImport matches the error for an import that only the bodies of functions have used.
+var unusedImport = regexp.MustCompile(`imported (as \S+ )?and not used$`)
+
+// parseDeclarations parses a file, and replaces the body of each function by `for {}`, which is
+// valid for any signature. Checking the bodies would take most of the test's time.
+func parseDeclarations(set *token.FileSet, name string, source []byte) (*ast.File, error) {
+	file, err := parser.ParseFile(set, name, source, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
+	}
+	for _, declaration := range file.Decls {
+		if f, ok := declaration.(*ast.FuncDecl); ok && f.Body != nil {
+			f.Body.List = []ast.Stmt{&ast.ForStmt{Body: &ast.BlockStmt{}}}
+		}
+	}
+	return file, nil
 }
 
 // breaks returns the sorted changes from old to current that can break a program.
