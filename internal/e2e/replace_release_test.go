@@ -14,6 +14,7 @@ import (
 // must survive the attempt. After its upgrade, only the command switches the version.
 func TestReplacementWaitsForAMemberOfTheSecondRelease(t *testing.T) {
 	t.Parallel()
+	leaveToNightly(t)
 	old, m := buildRelease(t, secondRelease), newMixed(t)
 	// A cluster that this build has founded would switch by itself once all members are upgraded.
 	m.runAll(old)

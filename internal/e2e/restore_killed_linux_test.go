@@ -163,16 +163,19 @@ func TestARestoreThatIsKilledAtEachSync(t *testing.T) {
 			require.Greater(t, len(states), 5)
 			require.Less(t, refused, kills)
 
-			for _, commit := range []string{firstRelease, secondRelease, thirdRelease, fourthRelease} {
-				t.Run(commit[:7], func(t *testing.T) {
+			t.Run("releases", func(t *testing.T) {
+				leaveToNightly(t)
+				for _, commit := range releases {
 					old := buildRelease(t, commit)
 					for names, dir := range states {
 						out, err := exec.CommandContext(within(t), old, n.args(dir, "serve")...).CombinedOutput()
 						require.Error(t, err)
-						require.Contains(t, string(out), "but no IDENTITY", names)
+						// Releases up to 8bd554e9 don't know the marker of an unfinished restore.
+						require.Regexp(t, "but no IDENTITY|a restore has not finished", string(out),
+							"%.7s: %s", commit, names)
 					}
-				})
-			}
+				}
+			})
 		})
 	}
 }

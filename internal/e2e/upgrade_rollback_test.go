@@ -10,15 +10,16 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// thirdRelease replaces nodes under their numbers. It knows none of the files with which a
-// directory proves that it is the right one, so it neither updates nor removes them.
-const thirdRelease = "b95e3ba550acfc5f0255fcb8275b8f13478672f4"
+func TestUpgradeFromTheNewestReleaseUnderLoad(t *testing.T) { testUpgradeAndRollback(t, newestRelease) }
 
-// fourthRelease has those files, and the same version of the state.
-const fourthRelease = "1d7094a3a43f9a3bcc01af3a5431f26520ce237c"
-
-func TestUpgradeFromTheThirdReleaseUnderLoad(t *testing.T)  { testUpgradeAndRollback(t, thirdRelease) }
-func TestUpgradeFromTheFourthReleaseUnderLoad(t *testing.T) { testUpgradeAndRollback(t, fourthRelease) }
+// The first two releases can't replace a node, and have their own tests.
+func TestUpgradeFromOlderReleasesUnderLoad(t *testing.T) {
+	t.Parallel()
+	leaveToNightly(t)
+	for _, commit := range releases[2 : len(releases)-1] {
+		t.Run(commit[:7], func(t *testing.T) { testUpgradeAndRollback(t, commit) })
+	}
+}
 
 // A cluster of a release is upgraded node by node, taken back, and upgraded again under load.
 // Whatever that release does to a directory in between, the directory must not look wrong.

@@ -17,13 +17,11 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// secondRelease has versions 2 and 3 of the state, and direct links between nodes.
-const secondRelease = "c84084d7b1b0eb18de80c7022b7b3b870d228a56"
-
 // A cluster of the second release is upgraded node by node, taken back, and upgraded again, while
 // clients use transactions, a watch and leases. Only an explicit command ends the way back.
 func TestUpgradeFromTheSecondReleaseUnderLoad(t *testing.T) {
 	t.Parallel()
+	leaveToNightly(t)
 	old := buildRelease(t, secondRelease)
 	m := newMixed(t)
 	// A node that was down for a moment needs a snapshot, which the other release may have written.
@@ -113,9 +111,10 @@ func TestUpgradeFromTheSecondReleaseUnderLoad(t *testing.T) {
 	watched.check(t, h)
 }
 
-// Links between all three releases, in both of today's settings.
-func TestAllReleasesShareACluster(t *testing.T) {
+// The first two releases link to this build and to each other, with both of today's transports.
+func TestOldestReleasesShareAClusterWithThisBuild(t *testing.T) {
 	t.Parallel()
+	leaveToNightly(t)
 	first, second := buildRelease(t, firstRelease), buildRelease(t, secondRelease)
 	for _, secured := range []bool{false, true} {
 		t.Run(fmt.Sprint("TLS ", secured), func(t *testing.T) {

@@ -16,10 +16,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// firstRelease is the last commit before the store kept versions and had transactions. Clusters of
-// it must be upgraded without a pause.
-const firstRelease = "dab7e6b07db07c40861f6fe3dcdf8b9c0bbb087e"
-
 // load is a set of clients that write and read a few keys until they are stopped, and their
 // history.
 type load struct {
@@ -115,6 +111,7 @@ func (l *load) end() {
 // first transaction each node can go back.
 func TestUpgradeFromTheFirstReleaseUnderLoad(t *testing.T) {
 	t.Parallel()
+	leaveToNightly(t)
 	old := buildRelease(t, firstRelease)
 	m := newMixed(t)
 	m.runAll(old)

@@ -43,21 +43,6 @@ func buildOnce(t *testing.T, name string, build func(dir string) (binary string)
 	return path.(string)
 }
 
-// buildRelease builds a commit from the repository's own history.
-func buildRelease(t *testing.T, commit string) string {
-	return buildOnce(t, commit, func(dir string) string {
-		if out, err := exec.Command("git", "cat-file", "-e", commit+"^{commit}").CombinedOutput(); err != nil {
-			t.Skipf("this copy of the repository lacks commit %.7s, whose binary is upgraded here (%v: %s); "+
-				"a full clone has it: git fetch --unshallow", commit, err, out)
-		}
-		archive := filepath.Join(t.TempDir(), "source.tar")
-		mustRun(t, "git", "-C", root(t), "archive", "--output", archive, commit, ":!*_test.go", ":!*/testdata/*")
-		mustRun(t, "tar", "-xf", archive, "-C", dir)
-		output(t, exec.CommandContext(t.Context(), "go", "build", "-C", dir, "./cmd/lockstep"))
-		return filepath.Join(dir, "lockstep")
-	})
-}
-
 // buildNextRelease builds this source as the next release: it writes nothing new yet, and applies
 // one version more of the log's commands. With farRelease in its environment it no longer applies
 // those of today.

@@ -1,0 +1,66 @@
+package e2e
+
+import (
+	"flag"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
+)
+
+// releases are the commits that later builds must stay compatible with, oldest first.
+// CONTRIBUTING.md says how to add one.
+var releases = []string{
+	"dab7e6b07db07c40861f6fe3dcdf8b9c0bbb087e",
+	"c84084d7b1b0eb18de80c7022b7b3b870d228a56",
+	"b95e3ba550acfc5f0255fcb8275b8f13478672f4",
+	"1d7094a3a43f9a3bcc01af3a5431f26520ce237c",
+	"8bd554e97c2386e333e181e460e0fcdf6de38e81",
+	"90b4dec070fae61f289fac43075f66f6824f3200",
+	"1fae8d90802b19354920b68d2a2aa90fe004bd0b",
+}
+
+var (
+	// firstRelease is the last commit before the store kept versions and had transactions.
+	firstRelease = releases[0]
+	// secondRelease has versions 2 and 3 of the state, and direct links between nodes.
+	secondRelease = releases[1]
+	// thirdRelease replaces nodes under their numbers. It knows none of the files with which a
+	// directory proves that it is the right one, so it neither updates nor removes them.
+	thirdRelease  = releases[2]
+	newestRelease = releases[len(releases)-1]
+)
+
+var nightly = flag.Bool("nightly", false, "also run the tests that build releases before the newest")
+
+// leaveToNightly skips a test that builds a release before the newest, because each build takes a
+// minute of CPU time. The stage nightly runs the tests that .ci/allowed-skips lists with this
+// reason.
+func leaveToNightly(t *testing.T) {
+	t.Helper()
+	short.Skip(t, "needs another release")
+	if !*nightly {
+		t.Skip("left to the stage nightly: it builds older releases; pass -args -nightly to run it")
+	}
+}
+
+// buildRelease builds a commit from the repository's own history.
+func buildRelease(t *testing.T, commit string) string {
+	return buildOnce(t, commit, func(dir string) string {
+		checkOut(t, commit, dir)
+		output(t, exec.CommandContext(t.Context(), "go", "build", "-C", dir, "./cmd/lockstep"))
+		return filepath.Join(dir, "lockstep")
+	})
+}
+
+// checkOut writes the files of a commit to dir, without its tests.
+func checkOut(t *testing.T, commit, dir string) {
+	if out, err := exec.Command("git", "cat-file", "-e", commit+"^{commit}").CombinedOutput(); err != nil {
+		t.Skipf("this copy of the repository lacks commit %.7s, whose binary is upgraded here (%v: %s); "+
+			"a full clone has it: git fetch --unshallow", commit, err, out)
+	}
+	archive := filepath.Join(t.TempDir(), "source.tar")
+	mustRun(t, "git", "-C", root(t), "archive", "--output", archive, commit, ":!*_test.go", ":!*/testdata/*")
+	mustRun(t, "tar", "-xf", archive, "-C", dir)
+}
