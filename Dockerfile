@@ -4,6 +4,9 @@
 #   make image                     builds the binary with the Go of this machine; pulls nothing
 #   docker build -t lockstep .     builds it within Docker, from the golang image
 #
+# The nodes of compose.yaml run the tags lockstep:node-1 to lockstep:node-3, and ignore the tag
+# lockstep. `make image` and `docker compose build` set those tags, but `docker build` doesn't.
+#
 # The order of the stages matters: some builders run all stages up to the target, and `make image`
 # must pull nothing.
 
