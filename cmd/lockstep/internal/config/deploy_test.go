@@ -80,22 +80,40 @@ func TestComposeConfiguresNodes(t *testing.T) {
 }
 
 // Compose builds nothing for a service without `build`, and can fail if two services build one tag.
+// The service `image` builds all tags, but only when it is named.
 func TestComposeCanRebuildEachNode(t *testing.T) {
 	var compose struct {
-		Services map[string]struct{ Image, Build string }
+		Services map[string]struct {
+			Image    string
+			Build    yaml.Node
+			Profiles []string
+			Scale    *int
+		}
 	}
 	readYAML(t, "compose.yaml", &compose)
 	makefile, err := os.ReadFile(root + "Makefile")
 	require.NoError(t, err)
+	dockerfile, err := os.ReadFile(root + "Dockerfile")
+	require.NoError(t, err)
 	builders := map[string]string{} // by tag
 	for name, service := range compose.Services {
-		if service.Build != "" {
+		if name != "image" && !service.Build.IsZero() {
 			require.NotContains(t, builders, service.Image)
 			require.Contains(t, string(makefile), "--tag "+service.Image, "`make image` must set the tag")
 			builders[service.Image] = name
 		}
 	}
 	require.ElementsMatch(t, []string{"lockstep-1", "lockstep-2", "lockstep-3"}, slices.Collect(maps.Values(builders)))
+	tags := slices.Sorted(maps.Keys(builders))
+	require.Contains(t, string(dockerfile), tags[0]+" to "+tags[2], "its comment must name the tags")
+
+	image := compose.Services["image"]
+	require.Equal(t, "lockstep", image.Image)
+	var build struct{ Tags []string }
+	require.NoError(t, image.Build.Decode(&build))
+	require.ElementsMatch(t, tags, build.Tags)
+	require.Equal(t, []string{"image"}, image.Profiles, "`up` and a plain `build` must leave it out")
+	require.Equal(t, new(0), image.Scale, "it must have no container, even if its profile is on")
 }
 
 // The StatefulSet configures three nodes that agree. That the Helm chart is the same is tested in
