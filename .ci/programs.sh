@@ -41,7 +41,7 @@ need_dlv() {
 	GOBIN=$prefix/bin go install github.com/go-delve/delve/cmd/dlv@v1.28.0
 }
 
-# Debian's docker-compose is version 1, which few users have, so conda-forge's package is preferred.
+# Debian's docker-compose is version 1, which refuses compose.yaml.
 need_compose() {
 	local prefix=$PWD/bin/compose
 	PATH=$prefix/bin:$PATH
@@ -50,7 +50,8 @@ need_compose() {
 	if command -v micromamba >/dev/null && micromamba create -q -y -p "$prefix" -c conda-forge docker-compose; then
 		return
 	fi
-	need docker-compose
+	GOBIN=$prefix/bin go install github.com/docker/compose/v5/cmd@v5.6.0
+	mv "$prefix/bin/cmd" "$prefix/bin/docker-compose"
 }
 
 # need_docker starts an engine until the end of the stage, unless one responds.

@@ -37,15 +37,16 @@ COMPOSE_PROJECT_NAME=lockstep-e2e
 // composeCommand is what runs compose here, and why nothing does.
 func composeCommand() (command, why string) {
 	if exec.Command("docker", "version").Run() != nil {
-		return "", "no Docker engine answers; install one (Debian: docker.io and docker-compose) and start it " +
+		return "", "no Docker engine answers; install one (Debian: docker.io) and start it " +
 			"(dockerd) to run compose.yaml"
 	}
 	for _, command := range []string{"docker compose", "docker-compose"} {
-		if exec.Command("sh", "-c", command+" version").Run() == nil {
+		version, err := exec.Command("sh", "-c", command+" version --short").Output()
+		if err == nil && !bytes.HasPrefix(version, []byte("1.")) {
 			return command, ""
 		}
 	}
-	return "", "compose is not installed; install it (Debian: docker-compose) to run compose.yaml"
+	return "", "Compose 2 or later is not installed; install it to run compose.yaml"
 }
 
 // composition is the committed compose.yaml in a directory of its own.
@@ -93,9 +94,6 @@ func root(t *testing.T) string {
 // run has a shell do what a document says, with the compose that is here.
 func (c *composition) run(line string) string {
 	c.Helper()
-	if strings.Contains(line, " --wait") && !c.canWait() {
-		line = strings.Replace(line, " --wait", "", 1)
-	}
 	var out bytes.Buffer
 	sh := exec.Command("sh", "-c", strings.Replace(line, "docker compose", c.command, 1))
 	sh.Dir = c.dir
@@ -104,11 +102,6 @@ func (c *composition) run(line string) string {
 	sh.Stdout, sh.Stderr = &out, &out
 	require.NoError(c, sh.Run(), "%s: %s", line, &out)
 	return strings.TrimSpace(out.String())
-}
-
-// canWait reports whether `up` has the flag --wait, which Compose 1 lacks.
-func (c *composition) canWait() bool {
-	return !strings.HasPrefix(c.run("docker compose version --short"), "1.")
 }
 
 // healthy waits for the own health checks of the services NAME-1 to NAME-3, and returns their
@@ -131,12 +124,8 @@ func TestCompose(t *testing.T) {
 	needs(t, "docker", "make")
 	c := newComposition(t)
 	c.run("docker compose up -d --build --wait")
-	if c.canWait() {
-		for _, port := range []string{"8081", "8082", "8083"} {
-			require.True(t, isOK("http://127.0.0.1:"+port+"/readyz"), "`up` has returned before the cluster serves")
-		}
-	} else {
-		t.Log("this Compose has no --wait; install a current one to test that `up` waits")
+	for _, port := range []string{"8081", "8082", "8083"} {
+		require.True(t, isOK("http://127.0.0.1:"+port+"/readyz"), "`up` has returned before the cluster serves")
 	}
 	containers := c.healthy("lockstep")
 	t.Run("pages", followLinksBetweenPages)
