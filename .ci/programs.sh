@@ -50,8 +50,13 @@ need_compose() {
 	if command -v micromamba >/dev/null && micromamba create -q -y -p "$prefix" -c conda-forge docker-compose; then
 		return
 	fi
-	GOBIN=$prefix/bin go install github.com/docker/compose/v5/cmd@v5.6.0
-	mv "$prefix/bin/cmd" "$prefix/bin/docker-compose"
+	# `go install` refuses Compose's module, whose go.mod has exclude directives.
+	local module package=github.com/docker/compose/v5/cmd
+	module=$(mktemp -d)
+	go -C "$module" mod init compose
+	go -C "$module" get "$package@v5.6.0"
+	go -C "$module" build -o "$prefix/bin/docker-compose" "$package"
+	rm -r "$module"
 }
 
 # need_docker starts an engine until the end of the stage, unless one responds.

@@ -162,6 +162,17 @@ func (o *operator) checkVoters(step string) {
 	}, patience, 100*time.Millisecond, step)
 }
 
+// checkNoPeerIsIgnored verifies that a step has left no warning about any pod's setting peers.
+func (o *operator) checkNoPeerIsIgnored(step string) {
+	o.t.Helper()
+	require.EventuallyWithT(o.t, func(t *assert.CollectT) {
+		var out bytes.Buffer
+		require.NoError(t, o.run(o.t.Context(), o.pod(1), &out, "status", "--json"))
+		require.Equal(t, int(*o.set.Spec.Replicas), strings.Count(out.String(), `"ready":true`))
+		require.NotContains(t, out.String(), "The setting peers")
+	}, patience, 100*time.Millisecond, step)
+}
+
 // writer writes new keys through the service for clients, one after the other, each until it is
 // done.
 type writer struct {
@@ -260,6 +271,7 @@ func TestTheStepsOfThePage(t *testing.T) {
 		o.eventually(what+": all pods are ready", o.settled)
 		o.checkVoters(what)
 		o.checkClientURLs(what)
+		o.checkNoPeerIsIgnored(what)
 		// a write that begins now is done
 		for deadline := time.Now().Add(patience); ; time.Sleep(10 * time.Millisecond) {
 			w.mu.Lock()

@@ -204,6 +204,7 @@ func (c *composition) loseVolume() {
 	c.run("docker compose up --detach --no-build")
 	c.healthy("lockstep")
 	require.Equal(c, "value", mustRun(c.T, binary, "kv", "get", "kept", "--stale", "--endpoint", "127.0.0.1:9083"))
+	require.NotContains(c, c.run("docker compose logs"), "The setting peers")
 }
 
 // restoreSection is what docs/containers.md says on restoring a backup into containers.

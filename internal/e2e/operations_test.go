@@ -45,10 +45,13 @@ func TestOperations(t *testing.T) {
 
 	s.loseDisk(3)
 	s.follow("Replace a node", 3)
+	s.requireNoIgnoredPeer()
 	s.follow("Add, remove or move a node")
 	s.configure(4, "join: true")
 	s.follow("Add a node", 4)
+	s.requireNoIgnoredPeer()
 	s.follow("Remove a node", 4)
+	s.requireNoIgnoredPeer()
 
 	s.run(s.workstation, "lockstep kv put a two")
 	s.run(s.workstation, "lockstep kv get a --stale --endpoint 10.0.0.1:9081 | grep -qx two")
@@ -129,6 +132,12 @@ peers:
 			peer)
 	}
 	writeFile(s.T, s.machines[node-1], "lockstep.yaml", s.localize.Replace(text))
+}
+
+// requireNoIgnoredPeer fails if a node warns of its setting peers.
+func (s *site) requireNoIgnoredPeer() {
+	s.Helper()
+	require.NotContains(s, s.run(s.workstation, "lockstep status --json"), "The setting peers")
 }
 
 // nodeStates matches what a node's row in `lockstep status` may change to at any time.
