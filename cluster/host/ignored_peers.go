@@ -30,7 +30,7 @@ func (p *ignoredPeers) update(log *slog.Logger, s *cluster.Status) {
 		log.Info("the setting peers agrees with the members now")
 		return
 	}
-	warning := peering.IgnoredPeersWarning(numbers)
+	warning := peering.IgnoredPeersWarning(numbers, &s.Membership)
 	p.warning.Store(&warning)
 	log.Warn(warning)
 }

@@ -33,7 +33,7 @@ func TestIgnoredPeersAreReportedUntilTheAdviceIsFollowed(t *testing.T) {
 	g.start()
 	const warning = "The setting peers names nodes 2, 3, which are not members"
 	eventually(t, "node 1 warns", func() bool { return logContains(first, "level=WARN", warning) })
-	require.Contains(t, first.statusWarnings(t), warning)
+	require.Regexp(t, warning+".* choose the node whose data you keep, and first stop all others", first.statusWarnings(t))
 	eventually(t, "the refusal names the steps", func() bool {
 		return logContains(g.members[2], "start node 3 on an empty directory with `join: true`", "member add 3")
 	})
@@ -51,6 +51,7 @@ func TestIgnoredPeersAreReportedUntilTheAdviceIsFollowed(t *testing.T) {
 		eventually(t, "the warning ends", func() bool { return m.statusWarnings(t) == "" })
 	}
 	require.Equal(t, 1, strings.Count(first.logs.String(), warning), "a warning is logged once")
+	require.True(t, logContains(first, "names node 3, which is not a member", "lockstep member add 3"))
 
 	g.change(cluster.Remove, cluster.Member{ID: 3})
 	first.stop()

@@ -252,8 +252,8 @@ func completeJoiner(joiner, given *kvpb.Member, members []*kvpb.Member) (*kvpb.M
 		default:
 			continue
 		}
-		return nil, exit.New(exit.Failure, "give it its own entry in its peers and restart it, or pass --peer, --http "+
-			"and --grpc to this command", "node %d presents %s", m.Node, problem)
+		return nil, exit.New(exit.Failure, "give it its own entry in its peers, with http and grpc, and restart it, "+
+			"or pass --peer, --http and --grpc to this command", "node %d presents %s", m.Node, problem)
 	}
 	for _, other := range members {
 		if other.GetPeerAddress() == m.PeerAddress {
