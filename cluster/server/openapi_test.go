@@ -147,3 +147,15 @@ func TestReasonsAreDocumented(t *testing.T) {
 		require.Contains(t, string(text), entry, "docs/api.md")
 	}
 }
+
+// Generators such as oapi-codegen make a type of each component, and capitalize its name.
+func TestOpenAPIComponentsHaveDistinctNames(t *testing.T) {
+	c, seen := loadOpenAPI(t).Components, map[string]bool{}
+	names := slices.Collect(maps.Keys(c.Schemas))
+	names = slices.AppendSeq(names, maps.Keys(c.Parameters))
+	names = slices.AppendSeq(names, maps.Keys(c.Responses))
+	for _, name := range names {
+		require.False(t, seen[strings.ToLower(name)], "two components are called %s", name)
+		seen[strings.ToLower(name)] = true
+	}
+}

@@ -82,7 +82,7 @@ paths:
         "403": { $ref: "#/components/responses/permissionDenied" }
         "404": { $ref: "#/components/responses/keyNotFound" }
         "409": { $ref: "#/components/responses/futureRevision" }
-        "410": { $ref: "#/components/responses/compacted" }
+        "410": { $ref: "#/components/responses/revisionCompacted" }
         "412": { $ref: "#/components/responses/conditionFailed" }
         "414": { $ref: "#/components/responses/keyTooLong" }
         "429": { $ref: "#/components/responses/overloaded" }
@@ -118,7 +118,7 @@ paths:
         "403": { $ref: "#/components/responses/permissionDenied" }
         "404": { $ref: "#/components/responses/keyNotFound" }
         "409": { $ref: "#/components/responses/futureRevision" }
-        "410": { $ref: "#/components/responses/compacted" }
+        "410": { $ref: "#/components/responses/revisionCompacted" }
         "412": { $ref: "#/components/responses/conditionFailed" }
         "414": { $ref: "#/components/responses/keyTooLong" }
         "429": { $ref: "#/components/responses/overloaded" }
@@ -146,8 +146,8 @@ paths:
             key to it. A retry in a session or with a request key renews the lease and returns the first result, even if
             the key has expired in the meantime.
           schema: { type: string }
-        - $ref: "#/components/parameters/session"
-        - $ref: "#/components/parameters/sequence"
+        - $ref: "#/components/parameters/sessionHeader"
+        - $ref: "#/components/parameters/sequenceHeader"
         - $ref: "#/components/parameters/acknowledged"
         - $ref: "#/components/parameters/requestKey"
         - $ref: "#/components/parameters/requestId"
@@ -199,8 +199,8 @@ paths:
       parameters:
         - $ref: "#/components/parameters/ifMatch"
         - $ref: "#/components/parameters/ifNoneMatchWrite"
-        - $ref: "#/components/parameters/session"
-        - $ref: "#/components/parameters/sequence"
+        - $ref: "#/components/parameters/sessionHeader"
+        - $ref: "#/components/parameters/sequenceHeader"
         - $ref: "#/components/parameters/acknowledged"
         - $ref: "#/components/parameters/requestKey"
         - $ref: "#/components/parameters/requestId"
@@ -294,7 +294,7 @@ paths:
         "401": { $ref: "#/components/responses/unauthenticated" }
         "403": { $ref: "#/components/responses/permissionDenied" }
         "409": { $ref: "#/components/responses/futureRevision" }
-        "410": { $ref: "#/components/responses/compacted" }
+        "410": { $ref: "#/components/responses/revisionCompacted" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         default: { $ref: "#/components/responses/other" }
@@ -318,8 +318,8 @@ paths:
           in: query
           description: Only keys before this one (exclusive).
           schema: { type: string }
-        - $ref: "#/components/parameters/session"
-        - $ref: "#/components/parameters/sequence"
+        - $ref: "#/components/parameters/sessionHeader"
+        - $ref: "#/components/parameters/sequenceHeader"
         - $ref: "#/components/parameters/acknowledged"
         - $ref: "#/components/parameters/requestKey"
         - $ref: "#/components/parameters/requestId"
@@ -357,8 +357,8 @@ paths:
         go into `key_base64`, `value_base64` and so on, and a number may be a string of digits. The node refuses
         unknown, repeated and `null` members. A lease id in hexadecimal needs `0x` if it contains no letter.
       parameters:
-        - $ref: "#/components/parameters/session"
-        - $ref: "#/components/parameters/sequence"
+        - $ref: "#/components/parameters/sessionHeader"
+        - $ref: "#/components/parameters/sequenceHeader"
         - $ref: "#/components/parameters/acknowledged"
         - $ref: "#/components/parameters/requestKey"
         - $ref: "#/components/parameters/requestId"
@@ -418,7 +418,7 @@ paths:
         "401": { $ref: "#/components/responses/unauthenticated" }
         "403": { $ref: "#/components/responses/permissionDenied" }
         "409": { $ref: "#/components/responses/compactConflict" }
-        "410": { $ref: "#/components/responses/compacted" }
+        "410": { $ref: "#/components/responses/revisionCompacted" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         "504": { $ref: "#/components/responses/outcomeUnknown" }
@@ -434,7 +434,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/requestId"
       responses:
-        "200": { $ref: "#/components/responses/limits" }
+        "200": { $ref: "#/components/responses/currentLimits" }
         "307": { $ref: "#/components/responses/redirect" }
         "400": { $ref: "#/components/responses/invalid" }
         "401": { $ref: "#/components/responses/unauthenticated" }
@@ -476,7 +476,7 @@ paths:
           application/json:
             schema: { $ref: "#/components/schemas/Limits" }
       responses:
-        "200": { $ref: "#/components/responses/limits" }
+        "200": { $ref: "#/components/responses/currentLimits" }
         "307": { $ref: "#/components/responses/redirect" }
         "400": { $ref: "#/components/responses/invalid" }
         "401": { $ref: "#/components/responses/unauthenticated" }
@@ -585,7 +585,7 @@ paths:
         "401": { $ref: "#/components/responses/unauthenticated" }
         "403": { $ref: "#/components/responses/permissionDenied" }
         "409": { $ref: "#/components/responses/otherCluster" }
-        "410": { $ref: "#/components/responses/compacted" }
+        "410": { $ref: "#/components/responses/revisionCompacted" }
         "429": { $ref: "#/components/responses/overloaded" }
         "503": { $ref: "#/components/responses/unavailable" }
         default: { $ref: "#/components/responses/other" }
@@ -1034,12 +1034,12 @@ components:
       in: header
       description: "On a write: proceed only if the key does not exist. Otherwise the status is 412."
       schema: { type: string, const: "*" }
-    session:
+    sessionHeader:
       name: Lockstep-Session
       in: header
       description: The id of the session within which the write takes effect once. It requires `Lockstep-Sequence`.
       schema: { type: string, pattern: "^[1-9][0-9]*$" }
-    sequence:
+    sequenceHeader:
       name: Lockstep-Sequence
       in: header
       description: |
@@ -1107,7 +1107,7 @@ components:
       required: true
       schema: { type: string }
   responses:
-    limits:
+    currentLimits:
       description: The current limits.
       headers:
         Lockstep-Revision: { $ref: "#/components/headers/revision" }
@@ -1166,7 +1166,7 @@ components:
         earlier attempt is unknown.
       headers: *errorHeaders
       content: *problem
-    compacted:
+    revisionCompacted:
       description: Refused. The revision has left the history, which now begins at `oldest_revision`.
       headers: *errorHeaders
       content: *problem
