@@ -71,6 +71,19 @@ func TestReleasedProgramsStillCompile(t *testing.T) {
 	}
 }
 
+// The tests of stored files have their own list of the releases, and an archive for each.
+func TestEachReleaseWithStoredFilesIsCompared(t *testing.T) {
+	archives, err := filepath.Glob(root + "/internal/e2e/testdata/releases/*.zip")
+	if err != nil || len(archives) != len(releases) {
+		t.Fatalf("the releases %v and the archives %v differ: %v", releases, archives, err)
+	}
+	for i, commit := range slices.Sorted(slices.Values(releases)) {
+		if !strings.HasPrefix(filepath.Base(archives[i]), commit) {
+			t.Errorf("release %s has no archive", commit)
+		}
+	}
+}
+
 // The comparison accepts types that moved behind aliases, and still finds breaks in them.
 func TestBreaksAreFound(t *testing.T) {
 	version := func(files map[string]string) api {
