@@ -6,7 +6,8 @@ import "strings"
 const wrappedHandshake = "transport: authentication handshake failed: "
 
 // certificateRemedy ends the message for a node's TLS alert about the client's certificate.
-const certificateRemedy = ": connect with a valid client certificate that the cluster's CA has signed"
+const certificateRemedy = ": connect with a valid client certificate that the cluster's CA has signed" +
+	"; if this is a node's peer port, use the gRPC port instead"
 
 // withRemedy adds what to do to the cause of a failed connection, if the cause is a common mistake
 // in an address or in the TLS settings. gRPC passes these causes on only as text.
@@ -23,7 +24,8 @@ func withRemedy(cause string) string {
 	case !inHandshake:
 		return cause
 	case has("first record does not look like a TLS handshake"):
-		return handshake + ": this port uses plain text, so connect without TLS"
+		return handshake + ": this port uses plain text, so connect without TLS; " +
+			"if it is a node's admin port, use the gRPC port instead"
 	case has("signed by unknown authority"):
 		return "the node's certificate is signed by an unknown authority: use the CA file of this cluster"
 	case has("certificate is valid for"), has("not valid for any names"), has("doesn't contain any IP SANs"):

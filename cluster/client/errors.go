@@ -78,7 +78,7 @@ const continueListAdvice = "continue after the last key at the newest revision, 
 func (e *RefusedError) Error() string {
 	text := describe(e.Operation+" refused, nothing was changed", e.Reason, e.Node, e.Message, e.Attempts, e.Cause)
 	if strings.HasSuffix(e.Message, certificateRemedy) {
-		return text // the node runs, and its address is right
+		return text // the node runs
 	}
 	if e.lookupAdvice != "" {
 		return text + "; " + e.lookupAdvice

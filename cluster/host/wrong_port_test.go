@@ -58,9 +58,9 @@ func TestEachGRPCPortSaysWhatItServes(t *testing.T) {
 func TestEachPortSaysOverHTTPWhatItServes(t *testing.T) {
 	c := startWithAllPorts(t).config
 	for url, message := range map[string]string{
-		c.PeerAddress + "/v1/k":         "serves the traffic between nodes: use the node's HTTP address",
-		c.GRPCAddress + "/v1/k":         "serves Lockstep's gRPC API: use the node's HTTP address",
-		c.AdminAddress + "/v1/k":        "serves the status page and metrics: use the node's HTTP address",
+		c.PeerAddress + "/v1/k":         "serves the traffic between nodes: use the node's HTTP, admin or etcd address",
+		c.GRPCAddress + "/v1/k":         "serves Lockstep's gRPC API: use the node's HTTP, admin or etcd address",
+		c.AdminAddress + "/keys":        "serves the status page and metrics: use the node's HTTP address",
 		c.AdminAddress + "/v3/kv/range": "serves the status page and metrics: use the node's etcd address",
 		c.HTTPAddress + "/v3/kv/range":  "serves Lockstep's HTTP API: use the node's etcd address",
 		c.EtcdAddress + "/v1/k":         "etcd's port serves POST below /v3/",
@@ -103,4 +103,17 @@ func TestAClientLeavesAnAddressThatHasBecomeAWrongPort(t *testing.T) {
 	requirePuts(t, c)
 	u.leadTo(&member{config: Config{GRPCAddress: m.config.EtcdAddress}})
 	requirePuts(t, c)
+}
+
+func TestAWrongPortInPeersIsNamed(t *testing.T) {
+	other := startWithAllPorts(t).config
+	for address, served := range map[string]string{
+		other.HTTPAddress: "HTTP", other.GRPCAddress: "Lockstep's gRPC API", other.EtcdAddress: "etcd's API",
+	} {
+		m := newGroup(t, 2, nil).members[0]
+		m.config.Peers[1].Peer = address
+		m.start()
+		_, err := m.host.transport.Meet(testContext(t), 2, address)
+		require.ErrorContains(t, err, "this address serves "+served+": use the node's peer address")
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"strings"
 	"time"
 
 	"google.golang.org/grpc"
@@ -106,6 +107,9 @@ func (t *Transport) dialGRPC(ctx context.Context, node uint64, address string,
 	stream, hello, err := t.openStream(ctx, conn, node, k)
 	if err != nil {
 		conn.Close()
+		if strings.Contains(err.Error(), "looked like an HTTP/1.1 header") { // gRPC gives only text
+			err = errors.New("this address serves HTTP: use the node's peer address")
+		}
 		return nil, nil, Hello{}, err
 	}
 	return conn, stream, hello, nil

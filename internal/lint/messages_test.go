@@ -41,6 +41,7 @@ func TestNoMessageOfTheBinaryAssumesACheckout(t *testing.T) {
 // readsErrorText lists the files that search the text of an error, each with the reason.
 var readsErrorText = map[string]string{
 	"cluster/server/internal/grpcapi/etcd_errors.go": "no field of a gRPC status names the full budget",
+	"cluster/transport/dial.go":                      "it only rewords an error that gRPC gives as text",
 	"internal/harness/gotest/classify.go":            "the text is the output of another process",
 	"internal/harness/testcluster/cluster.go":        "the text is the output of another process",
 	"sim/check_etcd.go":                              "it checks what a client of etcd sees",

@@ -68,7 +68,7 @@ func (p Port) RefuseHTTP1(conn io.ReadWriter, first []byte) error {
 	if !http1Request.Match(first) {
 		return nil
 	}
-	advice := p.Advice(HTTP)
+	advice := p.Advice(Port{name: "HTTP, admin or etcd"})
 	fmt.Fprintf(conn, "HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Type: text/plain\r\n"+
 		"Content-Length: %d\r\n\r\n%s\n", len(advice)+1, advice)
 	// Wait for the client to close. Unread bytes would reset the connection, and lose the response.

@@ -68,7 +68,7 @@ func (s *Server) interceptEtcdStream(
 	impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler,
 ) error {
 	c := callOf(stream.Context())
-	if impl == nil || !c.etcdCaller().RequiresLeader {
+	if isUnknownMethod(impl) || !c.etcdCaller().RequiresLeader {
 		return s.interceptStream(impl, stream, info, handle)
 	}
 	return s.interceptStream(impl, stream, info, func(impl any, stream grpc.ServerStream) error {

@@ -109,11 +109,15 @@ func (c *callState) conclude(start time.Time, err error) error {
 // check.
 const ReauthorizeInterval = time.Second
 
+// isUnknownMethod reports whether a stream is for the server's UnknownServiceHandler. gRPC gives
+// that handler no implementation, and each of our services has one.
+func isUnknownMethod(impl any) bool { return impl == nil }
+
 // interceptStream wraps every streaming handler.
 func (s *Server) interceptStream(
 	impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler,
 ) (err error) {
-	if impl == nil { // a method that this port does not have
+	if isUnknownMethod(impl) {
 		return handle(impl, stream)
 	}
 	start, ctx := time.Now(), stream.Context()

@@ -48,11 +48,6 @@ func (s *Server) adminMux() http.Handler {
 		writeBody(w, plainText, []byte("ready\n"))
 	})
 	mux.HandleFunc("GET /raft", s.serveRaft)
-	for prefix, right := range map[string]wrongport.Port{KeyPrefix: wrongport.HTTP, etcdPrefix: wrongport.Etcd} {
-		mux.HandleFunc(prefix, func(w http.ResponseWriter, _ *http.Request) {
-			http.Error(w, wrongport.Admin.Advice(right), http.StatusNotFound)
-		})
-	}
 	if s.Gatherer != nil {
 		mux.Handle("GET /metrics", promhttp.HandlerFor(s.Gatherer, promhttp.HandlerOpts{EnableOpenMetrics: true}))
 	}
@@ -69,7 +64,24 @@ func (s *Server) adminMux() http.Handler {
 	mux.HandleFunc("/debug/pprof/profile", pprof.Profile)
 	mux.Handle("/debug/pprof/symbol", http.MaxBytesHandler(http.HandlerFunc(pprof.Symbol), symbolsBytesMax))
 	mux.HandleFunc("/debug/pprof/trace", pprof.Trace)
-	return mux
+	return explainUnknownAdminPaths(mux)
+}
+
+// explainUnknownAdminPaths lets the 404 of mux name the port that the client has probably meant. A
+// pattern for all paths would also replace the 405 for a wrong method.
+func explainUnknownAdminPaths(mux *http.ServeMux) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		asGET := *r
+		asGET.Method = http.MethodGet // which every path allows
+		switch _, pattern := mux.Handler(&asGET); {
+		case pattern != "":
+			mux.ServeHTTP(w, r)
+		case strings.HasPrefix(r.URL.Path, etcdPrefix):
+			http.Error(w, "not found; "+wrongport.Admin.Advice(wrongport.Etcd), http.StatusNotFound)
+		default:
+			http.Error(w, "not found; "+wrongport.Admin.Advice(wrongport.HTTP), http.StatusNotFound)
+		}
+	})
 }
 
 func writeBody(w http.ResponseWriter, contentType []string, body []byte) {
