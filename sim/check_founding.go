@@ -164,3 +164,12 @@ func onFoundingCheck(w *World, ev *event) {
 	}
 	w.reschedule(ev, handshakeRetryNanos)
 }
+
+// checkNoPeerIsIgnored verifies that no removal or replacement makes a node warn of its setting
+// peers, which here lists only the founding nodes.
+func (p *process) checkNoPeerIsIgnored() {
+	s := p.node.Status().ByNumber()
+	if ignored := peering.IgnoredPeers(p.peeringConfig().Peers, &s.Membership); s.KeepsUp && len(ignored) > 0 {
+		p.w.fail("identity", "n%d warns that the founding nodes %v are not members", p.number, ignored)
+	}
+}

@@ -39,15 +39,6 @@ func (p *process) notePeerTruth(h *peering.Hello) {
 	p.applicant.peers[number] = t
 }
 
-// checkNoPeerIsIgnored verifies that no removal or replacement makes a node warn of its setting
-// peers, which here lists only the founding nodes.
-func (p *process) checkNoPeerIsIgnored() {
-	s := p.node.Status().ByNumber()
-	if ignored := peering.IgnoredPeers(p.peeringConfig().Peers, &s.Membership); s.KeepsUp && len(ignored) > 0 {
-		p.w.fail("identity", "n%d warns that the founding nodes %v are not members", p.number, ignored)
-	}
-}
-
 // namedNodes finds the lists of nodes in an applicant's advice, each with the words before it.
 var namedNodes = regexp.MustCompile(`(release of |state of |complete on |left on |only |\()nodes? ([\d, ]*\d|)`)
 
