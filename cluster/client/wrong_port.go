@@ -11,8 +11,8 @@ import (
 )
 
 // checkPort returns an error if the address lacks the service KV, which every release has on its
-// gRPC port. The address then counts as unreachable, so that a call goes on to the next one. The
-// code Unimplemented of another call does not show that, since an older node sends it too.
+// gRPC port. The error marks the address as unreachable, so that a call goes on to the next one.
+// The code Unimplemented alone does not prove a wrong port, since an older node sends it too.
 func (n *node) checkPort(ctx context.Context, timeout time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

@@ -34,6 +34,7 @@ func TestIgnoredPeersAreReportedUntilTheAdviceIsFollowed(t *testing.T) {
 	const warning = "The setting peers names nodes 2, 3, which are not members"
 	eventually(t, "node 1 warns", func() bool { return logContains(first, "level=WARN", warning) })
 	require.Regexp(t, warning+".* choose the node whose data you keep, and first stop all others", first.statusWarnings(t))
+	require.Contains(t, first.statusWarnings(t), "If the entries are a mistake, delete them")
 	eventually(t, "the refusal names the steps", func() bool {
 		return logContains(g.members[2], "start node 3 on an empty directory with `join: true`", "member add 3")
 	})

@@ -9,9 +9,9 @@ import (
 	"github.com/lockstepdb/lockstep/internal/engine"
 )
 
-// IgnoredPeers returns the numbers of the configured peers that are neither members nor removed. A
-// node never dials them, since the setting peers adds members only at the founding. m must have
-// node numbers, as in cluster.Status.ByNumber.
+// IgnoredPeers returns the numbers of the configured peers that are neither members nor removed.
+// Their entries have no effect, since the setting peers adds members only at the founding. m must
+// have node numbers, as in cluster.Status.ByNumber.
 func IgnoredPeers(configured []cluster.Member, m *cluster.Membership) (numbers []uint64) {
 	for _, p := range configured {
 		if _, isMember := m.Find(p.ID); !isMember && !slices.Contains(m.Removed, p.ID) {
@@ -34,7 +34,8 @@ func IgnoredPeersWarning(numbers []uint64, m *cluster.Membership) string {
 		// client that has all addresses could add a node to either.
 		advice = "This node is a cluster of one, like each node that has run alone. To make one cluster, choose " +
 			"the node whose data you keep, and first stop all others. Then move their data directories away, " +
-			"start them with `join: true`, and run `lockstep member add NODE` for each"
+			"start them with `join: true`, and run `lockstep member add NODE` for each. " +
+			"If the entries are a mistake, delete them and restart this node"
 	}
 	return fmt.Sprintf("The setting peers names %s: the list adds members only at the first start. %s.", nodes, advice)
 }

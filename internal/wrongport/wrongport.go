@@ -1,5 +1,5 @@
-// Package wrongport tells a client that has called the wrong one of a node's ports what that port
-// serves, and which one to use instead.
+// Package wrongport has the errors for a client that has called the wrong port of a node. Each
+// states what that port serves, and which one to use instead.
 package wrongport
 
 import (
