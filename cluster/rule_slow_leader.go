@@ -99,10 +99,19 @@ func (n *Node) endPauseIfProven(v healthView) {
 		return
 	}
 	for f := range frequencies {
-		if _, slow := n.slowness(v, old, threshold{frequency: f}); slow {
+		s, slow := n.slowness(v, old, threshold{frequency: f})
+		if slow && (leader == p.from || v.isFaster(leader, s, f)) {
 			p.leftNanos = 0
 		}
 	}
+}
+
+// isFaster reports whether a member's delay of the slow node's kind is known to be shorter than
+// that node's. It is not enough that the member is not listed as slow: a saturated leader reports
+// late, and its bursts need time to count.
+func (v healthView) isFaster(id uint64, slow SlowNode, f frequency) bool {
+	m := v.find(id)
+	return m != nil && v.delay(m, slow.Cause, f).atMost < slow.Nanos
 }
 
 // isSteadilySlowerThanLeader reports whether this follower's delay of one kind has lately been

@@ -139,7 +139,7 @@ func onLivenessPhaseEnd(w *World, ev *event) {
 		w.at(due+int64(w.plan.Liveness), onLivenessPhaseEnd, ev.a, 0, nil)
 		return
 	}
-	if due := int64(w.plan.Safety+w.plan.Liveness) + w.faultyNodeQueueTime(); w.now < due {
+	if due := int64(w.plan.Safety+w.plan.Liveness) + w.faultyNodeTime(); w.now < due {
 		w.at(due, onLivenessPhaseEnd, ev.a, 0, nil)
 		return
 	}
@@ -154,17 +154,29 @@ func onLivenessPhaseEnd(w *World, ev *event) {
 	}
 }
 
-// faultyNodeQueueTime returns how long a client may wait for its turn at a node with a permanent
-// fault, if the plan lowers the limit on pending requests. That node holds a client's requests for
+// faultyNodeTime returns how much longer clients may need if a running node has a permanent fault.
+//
+// That node ends its watches only late in the liveness phase. A watcher may then wait for an
+// attempt's time at each node that stays down.
+//
+// If the plan lowers the limit on pending requests, that node also holds a client's requests for
 // up to an attempt's time, and refuses the others as overloaded. Only a client that has timed out
 // goes to another node, so clients without a deadline, such as watchers, leave a few at a time.
-func (w *World) faultyNodeQueueTime() int64 {
+func (w *World) faultyNodeTime() int64 {
 	isFaulty := func(p *process) bool { return p.up && p.permanentFault != "" }
-	if w.plan.Node.Pending == 0 || !slices.ContainsFunc(w.processes, isFaulty) {
+	if !slices.ContainsFunc(w.processes, isFaulty) {
 		return 0
 	}
-	turns := int64(len(w.actors) / w.plan.Node.Pending)
-	return turns * (int64(w.plan.Clients.Attempt) + 2*watcherBackoffMax)
+	var attempts int64
+	for _, p := range w.processes {
+		if !p.up {
+			attempts++
+		}
+	}
+	if w.plan.Node.Pending > 0 {
+		attempts += int64(len(w.actors) / w.plan.Node.Pending)
+	}
+	return attempts * (int64(w.plan.Clients.Attempt) + 2*watcherBackoffMax)
 }
 
 // isQuiescent reports whether the cluster has nothing left to do: every call has finished, all
