@@ -97,7 +97,7 @@ func (w *hubFixture) step() (more bool) {
 			require.True(w.t, c.begun || !c.fromNow, "a watch from now begins")
 			require.Equal(w.t, w.m.Compacted(), s.Batch.Compacted)
 			require.Less(w.t, c.revision, s.Batch.Compacted)
-			if c.r.AtFloor {
+			if c.r.AtFloor || c.begun {
 				require.Less(w.t, c.revision+1, w.m.OldestChange())
 			}
 			require.False(w.t, w.resumable(c), "its key has not changed")

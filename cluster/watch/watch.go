@@ -14,7 +14,8 @@ type Request struct {
 	// watch starts now: after a revision that is current between Subscribe and the first batch.
 	From uint64
 	// AtFloor allows From to be the compaction floor (the oldest readable revision) itself, as etcd
-	// does, if this node still has the changes made at it; see kv.Machine.OldestChange.
+	// does, if this node still has the changes made at it; see kv.Machine.OldestChange. A watch
+	// that has started may always continue there.
 	AtFloor bool
 	// Previous includes the key's previous state in each change.
 	Previous bool

@@ -63,7 +63,7 @@ func (w *watcher) openReader(m *kv.Machine) {
 	w.batch, w.skip, w.readRevision = pendingBatch{}, w.sent, 0
 	requested := m.CompactedByRequest()
 	ended := w.from <= requested
-	if w.request.AtFloor {
+	if w.request.AtFloor || w.started {
 		w.reader, err = m.RetainedChanges(w.from - 1)
 		ended = w.from < requested
 	} else {
