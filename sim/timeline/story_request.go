@@ -131,6 +131,13 @@ func (b *storyBuilder) entrySentence(i int) *Sentence {
 	if e.Text == "empty" {
 		text = fmt.Sprintf("the empty entry %d", e.Number("index"))
 	}
+	isEarlierAttempt := func(o *trace.Event) bool {
+		return o.Kind == trace.Entry && o.Text == e.Text && operationOf(o) == operationOf(e) &&
+			o.Number("attempt") < e.Number("attempt")
+	}
+	if b.before(i, isEarlierAttempt) >= 0 {
+		text = "a retry of " + text
+	}
 	commit := b.commitOf(i)
 	if commit < 0 {
 		return b.sentence(i, "n%d appends %s of term %d", e.Node, text, e.Number("term"))

@@ -92,6 +92,10 @@ func TestAStoryStatesOnlyWhatHappened(t *testing.T) {
 			func(e []trace.Event) { e[9] = trace.Event{At: 801e6, Kind: trace.Start, Node: 1} },
 			"\nn1 answers", "old leader",
 		},
+		"the old leader has appended an earlier attempt": {
+			func(e []trace.Event) { e[3] = e[4]; e[3].Node, e[4].Numbers[1] = 1, 2 },
+			"n2 commits a retry of client 1's “put k=v2”", "appends a retry",
+		},
 		"two nodes answer": {
 			func(e []trace.Event) { e[9] = e[10]; e[9].Node = 3 }, "“get k” returns: v1", "with v1",
 		},
