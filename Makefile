@@ -198,7 +198,7 @@ endif
 	@if [ ! -x bin/peers/etcd ]; then echo 'etcd is not built; to compare with it, run `make peers` and then `make bench`' >&2; fi
 
 # KV_STORE=../kv-store ARGS=--resume
-performance: build build-raft-core peers ## measure and write all tables of docs/performance.md (35 min)
+performance: build build-raft-core peers ## measure and write all tables of docs/performance.md (45 min)
 	@$(GO) build -o bin/ ./bench/internal/slowbench ./internal/devtools/performance
 	@bin/performance $(ARGS)
 	@$(GO) run ./internal/devtools/charts docs/performance.md

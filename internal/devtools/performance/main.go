@@ -3,7 +3,7 @@
 // the charts. It changes the page only if all measurements succeed; see package measured.
 //
 // If the environment variable KV_STORE names a clone of shrtyk/kv-store with its binary kv-store,
-// that store gets a column too. tables.go has the measurements.
+// that store gets a column too. tables.go and puts.go have the measurements.
 package main
 
 import (
@@ -88,7 +88,7 @@ func (r *runner) execute(command string) ([]byte, error) {
 	}
 	fmt.Fprintln(os.Stderr, command)
 	// sync keeps the writes of the previous command from disturbing this one.
-	script := fmt.Sprintf("sync && exec bin/%s --json --out %s", strings.TrimPrefix(command, "bin/"), dir)
+	script := fmt.Sprintf(`sync && exec env PATH="$PWD/bin:$PATH" %s --json --out %s`, command, dir)
 	if strings.Contains(command, kvStoreSubject) { // kv-store listens on all interfaces
 		script = "exec unshare -rn sh -c " + quote.Word("ip link set lo up && "+script)
 	}

@@ -19,7 +19,8 @@ type sitting struct {
 	execute    func(command string) (json []byte, err error)
 	hasKVStore bool
 	first      result
-	err        error // the first error, after which nothing runs
+	etcdPuts   float64 // the highest throughput of etcd
+	err        error   // the first error, after which nothing runs
 
 	// The block in progress.
 	text            strings.Builder
@@ -85,8 +86,8 @@ func (s *sitting) run(command string, out any) {
 
 // runLoad runs `lockstep bench run` or `compare`, and notes what a reader of its figures must know.
 // The notes begin with label.
-func (s *sitting) runLoad(label, arguments string) (r result) {
-	s.run("lockstep bench "+arguments, &r)
+func (s *sitting) runLoad(label, command string) (r result) {
+	s.run(command, &r)
 	if s.first.Began.IsZero() {
 		s.first = r
 	}

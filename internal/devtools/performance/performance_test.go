@@ -35,12 +35,31 @@ func TestSustainedRunsAlternateAndAreComparedInPairs(t *testing.T) {
 		return fmt.Appendf(nil, `{"figures": {"p50-ns/op": [{"median": %d}]}, "subjects": [{"name": "x", "runs":
 			[{"disk_pauses": [{}, {}], "operations": [{"outcome": "ok", "count": 9}], "dropped": 1}]}]}`, value), nil
 	}}
-	s.sustained("")
+	s.latency("")
 	require.Equal(t, strings.Fields("etcd lockstep-etcd lockstep-etcd etcd etcd lockstep-etcd"), order)
 	require.Contains(t, s.text.String(), "| p50 | 100ms | 40ms | 0.50 | 0.20 to 1.50 |")
-	require.Contains(t, s.notes, "In pair 2, 1 of 10 operations of `x` failed.")
+	require.Contains(t, s.notes, "In round 2, 1 of 10 operations of `x` failed.")
 	require.Contains(t, s.notes, "The disk itself paused in 3 of etcd's 3 runs, and in 3 of Lockstep's.")
 	require.ErrorContains(t, s.err, `"p99" was not measured`)
+}
+
+func TestLatencyIsMeasuredAtHalfOfEtcdsThroughput(t *testing.T) {
+	s := sitting{execute: func(command string) ([]byte, error) {
+		puts, bytes := 9000, 8<<30
+		switch {
+		case strings.Contains(command, "run etcd"):
+			puts, bytes = 3720, 1<<30
+		case strings.HasPrefix(command, fixedHistory):
+			bytes = 2 << 30
+		}
+		return fmt.Appendf(nil, `{"figures": {"ops/s": [{"median": %d}], "server-B": [{"median": %d}],
+			"server-cpu-ns/op": [{"median": 1000}]}, "subjects": [{"runs": [{}]}]}`, puts, bytes), nil
+	}}
+	s.saturation()
+	require.NoError(t, s.err)
+	require.Regexp(t, `(?s)\| 8\.00 \|.*fixed history.*\| 2\.00 \|`, s.text.String())
+	s.equalLoad()
+	require.Contains(t, s.commands, "lockstep bench run etcd --rate 1800 --keys 20000 --for 1m")
 }
 
 func TestAFailedCommandEndsTheSitting(t *testing.T) {

@@ -2,20 +2,13 @@ package main
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
-	"github.com/lockstepdb/lockstep/bench"
-	"github.com/lockstepdb/lockstep/bench/load"
-	"github.com/lockstepdb/lockstep/bench/report"
-	"github.com/lockstepdb/lockstep/bench/statistics"
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
 const (
-	sustainedPairs = 3
 	shortRounds    = " --keys 5000 --for 1s --warmup 250ms"
 	kvStoreSubject = "kv-store=kv-http@scripts/kv-store-node.sh"
 	slowbench      = "bin/slowbench"
@@ -33,11 +26,9 @@ var blocks = []struct {
 	{"raft-core", (*sitting).raftCore},
 	{"apis", (*sitting).apis},
 	{"other-loads", (*sitting).otherLoads},
-	{"sustained", func(s *sitting) {
-		s.chart("chart, one scale", "Latency of puts, with 128 clients for a minute", "puts.svg", "etcd", "Lockstep")
-		s.sustained("--workers 128 --keys 20000")
-	}},
-	{"snapshots", func(s *sitting) { s.sustained("--rate 500 --value-bytes 12288 --keys 5000") }},
+	{"sustained", (*sitting).saturation},
+	{"equal-load", (*sitting).equalLoad},
+	{"snapshots", func(s *sitting) { s.latency("--rate 500 --value-bytes 12288 --keys 5000") }},
 	{"large-store", (*sitting).largeStore},
 	{"machine", (*sitting).machine},
 }
@@ -49,67 +40,6 @@ func (s *sitting) machine() {
 		m.CPU, human.Size(m.Memory), m.System, m.Go, human.Span(m.Sync))
 }
 
-// sustained compares the stores in pairs of runs. Each run has a new cluster, unlike the rounds of
-// `bench compare`, so that all runs see the same growth of the history.
-func (s *sitting) sustained(flags string) {
-	drivers := []string{"etcd", "lockstep-etcd"}
-	values := [2]map[string][]float64{{}, {}} // by store and unit
-	var paused, starved, snapshots [2]int
-	for pair := range sustainedPairs {
-		for _, store := range []int{pair % 2, 1 - pair%2} {
-			r := s.runLoad(fmt.Sprint("pair ", pair+1), fmt.Sprintf("run %s %s --for 1m", drivers[store], flags))
-			if s.err != nil {
-				return
-			}
-			for unit, cells := range r.Figures {
-				values[store][unit] = append(values[store][unit], cells[0].Median)
-			}
-			one := r.Subjects[0].Runs[0]
-			paused[store] += min(1, len(one.DiskPauses))
-			snapshots[store] += one.Snapshots
-			if one.Paused {
-				starved[store]++
-			}
-		}
-	}
-	row := func(label, unit string) {
-		etcd, ours, f := values[0][unit], values[1][unit], bench.Figure{Unit: unit}
-		if min(len(etcd), len(ours)) < sustainedPairs {
-			s.row(label)
-			return
-		}
-		if slices.Max(slices.Concat(etcd, ours)) >= float64(load.Never) {
-			s.err = fmt.Errorf("%s: so many puts failed that the %s is unbounded; measure anew", flags, label)
-		}
-		var ratios []float64
-		for pair := range sustainedPairs {
-			ratios = append(ratios, ours[pair]/etcd[pair])
-		}
-		s.row(label, report.Amount(f, statistics.Median(etcd)), report.Amount(f, statistics.Median(ours)),
-			fmt.Sprintf("%.2f", statistics.Median(ratios)),
-			fmt.Sprintf("%.2f to %.2f", slices.Min(ratios), slices.Max(ratios)))
-	}
-	columns := []string{"etcd", "Lockstep", "ratio", "range of the ratio"}
-	s.heading("latency", columns...)
-	for _, name := range []string{"p50", "p99", "p99.9", "max"} {
-		row(name, name+"-ns/op")
-	}
-	s.heading("work and cost", columns...)
-	if !strings.Contains(flags, "--rate") {
-		row("puts per second", "ops/s")
-	}
-	row("CPU time per put", "server-cpu-ns/op")
-	row("memory of all nodes at the end", "server-B")
-	s.notes = append(s.notes, fmt.Sprintf("The disk itself paused in %d of etcd's %d runs, and in %d of Lockstep's.",
-		paused[0], sustainedPairs, paused[1]),
-		fmt.Sprintf("Lockstep's nodes wrote %s in total.", human.Count(snapshots[1], "snapshot")))
-	if starved != [2]int{} {
-		s.notes = append(s.notes, fmt.Sprintf(
-			"The clients' own wait for a CPU may explain the maximum in %d of etcd's runs, and in %d of Lockstep's.",
-			starved[0], starved[1]))
-	}
-}
-
 // setting is a row of a table, with its flags of `bench compare`.
 type setting struct{ label, flags string }
 
@@ -117,7 +47,7 @@ type setting struct{ label, flags string }
 func (s *sitting) throughputs(subjects string, loads ...setting) {
 	spread := 0.
 	for _, l := range loads {
-		r := s.runLoad(fmt.Sprintf("the row %q", l.label), "compare "+subjects+" "+l.flags+shortRounds)
+		r := s.runLoad(fmt.Sprintf("the row %q", l.label), "lockstep bench compare "+subjects+" "+l.flags+shortRounds)
 		s.row(l.label, r.amounts("ops/s")...)
 		for _, c := range r.Figures["ops/s"] {
 			spread = max(spread, c.Spread)
@@ -162,8 +92,8 @@ func (s *sitting) kvStore() {
 	s.heading("operations per second", columns...)
 	s.throughputs(subjects+" --workload mixed",
 		setting{"1 client", "--workers 1"}, setting{"128 clients", "--workers 128"}, setting{"1,024 clients", "--workers 1024"})
-	r := s.runLoad("the second table",
-		"compare "+subjects+" --workload mixed --rate 3000 --arrivals even --keys 5000 --for 2s --warmup 500ms")
+	r := s.runLoad("the second table", "lockstep bench compare "+subjects+
+		" --workload mixed --rate 3000 --arrivals even --keys 5000 --for 2s --warmup 500ms")
 	s.heading("at 3,000 operations per second", columns...)
 	s.row("p99 of put", r.amounts("put-p99-ns/op")...)
 	s.row("p99 of get", r.amounts("get-p99-ns/op")...)
