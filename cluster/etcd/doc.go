@@ -31,8 +31,11 @@
 //     LeaseLeases, which etcd answers locally. A call that requires a leader is refused after 1 s
 //     without one, and its open streams end after 2 s. For keep-alives of other clients than
 //     clientv3 these times are 2 s and 5 s. Package etcdcaller has the rule.
-//   - A node that holds very many calls delays each refusal of clientv3's reads by only 100 ms, so
-//     they give up after about 11 s without a leader.
+//   - clientv3 gives up on a read or lease call after 100 attempts, so a node without a leader
+//     delays each refusal: by 100 ms for a timeout of up to 10 s, by at most a tenth of a longer
+//     one and at most 7 s, and by 1 s without a deadline. That suffices for timeouts of up to 5
+//     minutes. With WithRequireLeader, or at a node that holds very many calls, the delay is only
+//     100 ms, and a call gives up after about 12 s.
 //   - A learner serves all requests, and a follower ignores server.writes and
 //     server.follower-reads.
 //   - A request may have 4 MiB. Lease ids are positive, and a TTL is at most ten years.

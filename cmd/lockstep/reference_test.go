@@ -53,11 +53,7 @@ func commandReference(t *testing.T) string {
 				continue
 			}
 			links = append(links, fmt.Sprintf("[%s](#lockstep-%[1]s)", top.Name()))
-			eachCommand(top, func(c *cobra.Command, _ []string) {
-				if !c.Hidden {
-					writeCommand(&sections, c, connection)
-				}
-			})
+			writeCommands(&sections, top, connection)
 		}
 		fmt.Fprintf(&index, "- %s %s\n", group.Title, strings.Join(links, ", "))
 	}
@@ -68,7 +64,47 @@ func commandReference(t *testing.T) string {
 		"CODES\n", codes.String(), "EMPTY", flagsThatMayBeEmpty()).Replace(referenceHead) + sections.String()
 }
 
-func writeCommand(b *strings.Builder, c *cobra.Command, connection []commands.Flag) {
+// writeCommands writes a top-level command and its subcommands.
+func writeCommands(b *strings.Builder, top *cobra.Command, connection []commands.Flag) {
+	if top.Name() == "completion" { // its help is cobra's, and differs only by the shell
+		b.WriteString("\n## lockstep completion\n\nPrint a completion script for bash, fish, powershell or zsh. " +
+			"`lockstep completion bash --help` shows how to install it.\n")
+		return
+	}
+	shared := sharedFlags(top, connection)
+	eachCommand(top, func(c *cobra.Command, _ []string) {
+		if c.Hidden {
+			return
+		}
+		writeHelp(b, c)
+		writeFlags(b, c, connection, shared)
+	})
+	if len(shared) > 0 {
+		fmt.Fprintf(b, "\n### Shared flags of %s\n\n%s", top.Name(), flagTable(shared))
+	}
+}
+
+// sharedFlags returns the flags whose description several subcommands would repeat at length. Of
+// several such descriptions of one flag, it returns the most frequent.
+func sharedFlags(top *cobra.Command, connection []commands.Flag) (shared []commands.Flag) {
+	counts := map[commands.Flag]int{}
+	best := map[string]commands.Flag{}
+	eachCommand(top, func(c *cobra.Command, _ []string) {
+		for _, f := range commands.DescribeFlags(c.LocalFlags()) {
+			counts[f]++
+			isRepeated := counts[f] >= 3 && counts[f]*len(f.Usage) >= 120
+			if isRepeated && counts[f] > counts[best[f.Name]] && !slices.Contains(connection, f) {
+				best[f.Name] = f
+			}
+		}
+	})
+	for _, name := range slices.Sorted(maps.Keys(best)) {
+		shared = append(shared, best[name])
+	}
+	return shared
+}
+
+func writeHelp(b *strings.Builder, c *cobra.Command) {
 	level := "##"
 	if c.Parent().HasParent() {
 		level = "###"
@@ -88,24 +124,42 @@ func writeCommand(b *strings.Builder, c *cobra.Command, connection []commands.Fl
 	if c.Example != "" {
 		fmt.Fprintf(b, "\n```text\n%s\n\nExamples:\n%s\n```\n", c.UseLine(), c.Example)
 	}
+}
 
+// writeFlags writes the command's own flags, and links to those that it shares with others.
+func writeFlags(b *strings.Builder, c *cobra.Command, connection, shared []commands.Flag) {
 	flags := commands.DescribeFlags(c.LocalFlags())
-	shared := ""
+	take := func(from []commands.Flag) (names []string) {
+		for _, f := range from {
+			if i := slices.Index(flags, f); i >= 0 {
+				flags = slices.Delete(flags, i, i+1)
+				names = append(names, "`--"+f.Name+"`")
+			}
+		}
+		return names
+	}
+	var links []string
+	if names := take(shared); len(names) > 0 {
+		top := strings.Fields(c.CommandPath())[1]
+		links = append(links, fmt.Sprintf("[%s](#shared-flags-of-%s)", strings.Join(names, ", "), top))
+	}
 	if !slices.ContainsFunc(connection, func(f commands.Flag) bool { return !slices.Contains(flags, f) }) {
-		flags = slices.DeleteFunc(flags, func(f commands.Flag) bool { return slices.Contains(connection, f) })
-		shared = "the [connection flags](#connection-flags)"
+		take(connection)
+		links = append(links, "the [connection flags](#connection-flags)")
 	}
 	if c.Flag("raft-tick") != nil && c.Flag("config") != nil {
+		flags = slices.DeleteFunc(flags, func(f commands.Flag) bool { return f.Name == "config" || f.Name == "cfg_path" })
 		for _, s := range config.Settings() {
 			flags = slices.DeleteFunc(flags, func(f commands.Flag) bool { return f.Name == s.Flag })
 		}
-		shared = "each [setting](configuration.md) as a flag"
+		links = append(links, "`-c` or `--config`, [`--cfg_path`](migrating.md#settings),",
+			"each [setting](configuration.md) as a flag")
 	}
 	if len(flags) > 0 {
 		b.WriteString("\n" + flagTable(flags))
 	}
-	if shared != "" {
-		fmt.Fprintf(b, "\nThe command takes %s.\n", shared)
+	if len(links) > 0 {
+		fmt.Fprintf(b, "\nThe command takes %s.\n", strings.Join(links, " and "))
 	}
 }
 

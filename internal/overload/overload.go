@@ -24,6 +24,10 @@
 // before writes wait as long as the wasted ones did. A load that fits never gets there. In and
 // between episodes, a write with less time left than the wasted ones had is refused.
 //
+// A write is small if all queued writes of about its size or less fit into a quarter of a batch.
+// That is about 1,000 writes or 256 KiB, and as little as 4 KiB on a slow link. A put with a TTL is
+// also small if only the puts with a TTL fit.
+//
 // Keep-alives always overtake, and so do small puts with a TTL, which renew their key. Outside of
 // an episode, other small writes overtake once half of their timeout has passed.
 //

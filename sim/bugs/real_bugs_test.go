@@ -22,7 +22,7 @@ func TestCommandsOfRealBugs(t *testing.T) {
 	_, section, _ := strings.Cut(string(page), "\n## Real bugs\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	rows := regexp.MustCompile(`(?m)^\| .*$`).FindAllString(section, -1)
-	require.Len(t, rows, 1+10, "a header and ten bugs")
+	require.Len(t, rows, 1+8, "a header and eight bugs")
 
 	for _, row := range rows[1:] {
 		command := func(pattern string) []string {

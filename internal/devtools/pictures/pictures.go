@@ -4,8 +4,11 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
+	"net/url"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"regexp"
 )
 
 // picture says how to make one file of docs/images.
@@ -34,19 +37,12 @@ var pictures = []picture{
 			return await bottom("#slowest figure") + 6;`,
 	},
 	{
-		name: "simulator", progress: "simulating a crash and a partition", run: runSimulator, width: 830, height: 600,
+		name: "simulator", progress: "running the demo, about a minute", run: runDemo, width: 830, height: 800,
 		script: `
 			await find("#canvas");
-			for (const group of ["Probes", "Raft", "Requests"]) (await find("[data-group=" + group + "]")).click();
-			const messages = await find("#by-type");
-			messages.value = "no heartbeats";
-			messages.dispatchEvent(new Event("change"));
-			(await find("#zoom-in")).click();
-			hide(".bar, .verdict, .controls, .overview, .side, .list, .status");
-			(await find("main")).style.margin = "6px";
-			(await find(".lanes")).style.cssText = "flex: none; height: 245px; margin-bottom: -38px";
-			(await find(".quick")).style.cssText = "position: relative; background: var(--sunken)";
-			return await bottom("main") + 6;`,
+			hide(".bar, #unfold, .status");
+			document.body.style.paddingTop = "8px";
+			return await bottom(".quick") + 6;`,
 	},
 	{
 		name: "violation", progress: "checking a history with a stale read", run: runChecker, width: 900, height: 1200,
@@ -82,23 +78,18 @@ var pictures = []picture{
 	},
 }
 
-var (
-	//go:embed simulator.yaml
-	simulatorPlan string
-	//go:embed chaos.yaml
-	chaosPlan []byte
-)
+//go:embed chaos.yaml
+var chaosPlan []byte
 
-func runSimulator(ctx context.Context, r *runner) (string, error) {
-	plan := simulatorPlan
-	for i := range 15 {
-		plan += fmt.Sprintf("  - {at: %dms, client: %d, do: %s, key: k%d, number: %d}\n",
-			380+125*i, 1+i%3, []string{"put", "get"}[i%2], 1+i/4%2, 1+i)
+// runDemo runs `make demo`, whose last lines name its pages.
+func runDemo(ctx context.Context, _ *runner) (string, error) {
+	out, err := exec.CommandContext(ctx, "make", "demo").CombinedOutput()
+	page := regexp.MustCompile(`\S+/timeline\.html`).Find(out)
+	if err != nil || page == nil {
+		return "", fmt.Errorf("`make demo` has written no timeline (%v):\n%s", err, out)
 	}
-	if err := os.WriteFile(filepath.Join(r.dir, "simulator.yaml"), []byte(plan), 0o644); err != nil {
-		return "", err
-	}
-	return r.report(ctx, "reports/sim/plan/timeline.html", 0, "sim", "--plan", "simulator.yaml")
+	path, err := filepath.Abs(string(page))
+	return (&url.URL{Scheme: "file", Path: path}).String(), err
 }
 
 func runChecker(ctx context.Context, r *runner) (string, error) {
