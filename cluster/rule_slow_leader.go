@@ -5,8 +5,8 @@ package cluster
 // A leader that its load saturates looks the same, but its successor will be just as slow. The
 // difference shows afterwards: a node that is slow by itself is still slow as a follower. So every
 // hand-over starts a long pause, which ends as soon as the old leader proves to be slow as a
-// follower, under a leader that is not. A steady delay proves that within seconds, and a rare one
-// within a window. The pause belongs to the cluster: every node repeats it in its reports.
+// follower, under a leader that is clearly faster. A steady delay proves that within seconds, and a
+// rare one within a window. The pause belongs to the cluster: every node repeats it in its reports.
 
 const (
 	// handOverPauseNanos is the pause for each hand-over in a row that has not proved useful.
@@ -78,8 +78,8 @@ func (p *handOverPause) allows(cause SlowCause, f frequency) bool {
 }
 
 // endPauseIfProven runs at the end of each interval. It ends the pause if the last hand-over has
-// proved useful: the old leader is slow as a follower, and the new one is not. If the old leader
-// leads still or again, the hand-over has had no effect, and that allows another attempt.
+// proved useful: the old leader is slow as a follower, and the new one is clearly faster. If the
+// old leader leads still or again, the hand-over has had no effect, which allows another attempt.
 func (n *Node) endPauseIfProven(v healthView) {
 	p, leader := &n.health.pause, n.role.Leader
 	since := (int64(p.unproven)*handOverPauseNanos - p.leftNanos) / n.config.intervalNanos()
@@ -106,12 +106,12 @@ func (n *Node) endPauseIfProven(v healthView) {
 	}
 }
 
-// isFaster reports whether a member's delay of the slow node's kind is known to be shorter than
-// that node's. It is not enough that the member is not listed as slow: a saturated leader reports
-// late, and its bursts need time to count.
-func (v healthView) isFaster(id uint64, slow SlowNode, f frequency) bool {
-	m := v.find(id)
-	return m != nil && v.delay(m, slow.Cause, f).atMost < slow.Nanos
+// isFaster reports whether a leader's delays of all kinds are known to be clearly shorter than the
+// slow node's, which they are not if it sends no reports. It is not enough that the leader is not
+// listed as slow: a saturated leader reports late, and its bursts need time to count.
+func (v healthView) isFaster(leader uint64, slow SlowNode, f frequency) bool {
+	m := v.find(leader)
+	return m != nil && threshold{frequency: f}.exceeds(slow.Nanos, v.leaderDelay(m, f).atMost)
 }
 
 // isSteadilySlowerThanLeader reports whether this follower's delay of one kind has lately been

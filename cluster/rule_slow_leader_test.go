@@ -255,26 +255,28 @@ func TestDelaysOfASecondLeadershipDoNotEndThePause(t *testing.T) {
 	require.Positive(t, c.status(3).HandOverPauseNanos)
 }
 
-func TestAnOldLeaderThatIsFasterThanItsSuccessorDoesNotEndThePause(t *testing.T) {
-	c := newSlowCluster(t)
-	saturated := uint64(0)
-	c.late = func(id uint64) time.Duration {
-		switch {
-		case id == 1 && c.now%(2*time.Second) < slowTick:
-			return 200 * time.Millisecond
-		case id == saturated:
-			return 300 * time.Millisecond
+func TestASuccessorThatIsNotClearlyFasterDoesNotEndThePause(t *testing.T) {
+	for _, successorDelay := range []time.Duration{150 * time.Millisecond, 300 * time.Millisecond} {
+		c := newSlowCluster(t)
+		saturated := uint64(0)
+		c.late = func(id uint64) time.Duration {
+			switch {
+			case id == 1 && c.now%(2*time.Second) < slowTick:
+				return 200 * time.Millisecond
+			case id == saturated:
+				return successorDelay
+			}
+			return time.Millisecond
 		}
-		return time.Millisecond
+		for c.leader() == 1 {
+			require.Less(t, c.now, time.Minute)
+			c.run(slowTick)
+		}
+		c.run(9 * time.Second)
+		saturated = c.leader() // too late to be listed as slow when the proof begins
+		c.run(time.Minute)
+		require.Equal(t, []uint64{1, saturated}, c.leaders, "with a delay of %v", successorDelay)
 	}
-	for c.leader() == 1 {
-		require.Less(t, c.now, time.Minute)
-		c.run(slowTick)
-	}
-	c.run(9 * time.Second)
-	saturated = c.leader() // too late to be listed as slow when the proof begins
-	c.run(time.Minute)
-	require.Equal(t, []uint64{1, saturated}, c.leaders)
 }
 
 func TestARareDelayOfTheOldLeaderEndsThePause(t *testing.T) {

@@ -156,8 +156,8 @@ func onLivenessPhaseEnd(w *World, ev *event) {
 
 // faultyNodeTime returns how much longer clients may need if a running node has a permanent fault.
 //
-// That node ends its watches only late in the liveness phase. A watcher may then wait for an
-// attempt's time at each node that stays down.
+// That node ends its watches only after it has been unready for a while, which can be late in the
+// liveness phase. A watcher may then wait for an attempt's time at each node that stays down.
 //
 // If the plan lowers the limit on pending requests, that node also holds a client's requests for
 // up to an attempt's time, and refuses the others as overloaded. Only a client that has timed out
