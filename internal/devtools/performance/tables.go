@@ -168,6 +168,9 @@ func (s *sitting) largeStore() {
 		for _, one := range r.Size.Steps {
 			steps[one.Name] = one
 			where := fmt.Sprintf("In column %d, during the step %q,", column+1, one.Name)
+			if one.Name == "no snapshot" {
+				where = fmt.Sprintf(`In column %d, during the row "p99 after it",`, column+1)
+			}
 			if one.Caveat != "" {
 				s.notes = append(s.notes, fmt.Sprintf("%s %s.", where, one.Caveat))
 			}

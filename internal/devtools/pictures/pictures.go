@@ -40,7 +40,7 @@ var pictures = []picture{
 		name: "simulator", progress: "running the demo, about a minute", run: runDemo, width: 830, height: 800,
 		script: `
 			await find("#canvas");
-			hide(".bar, #unfold, .status");
+			hide(".bar, #unfold, .status, .warning");
 			document.body.style.paddingTop = "8px";
 			return await bottom(".quick") + 6;`,
 	},
