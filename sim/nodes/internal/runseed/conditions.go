@@ -44,6 +44,12 @@ func (s *setup) drawConditions(seed uint64) {
 	if s.has("knobs") {
 		s.drawKnobs(r)
 	}
+	// A crowd puts up to 48 MiB into the history. With snapshots at a fixed interval, the nodes
+	// would write gigabytes, and exceed the run's limit on CPU time. The knob leaves the interval
+	// in proportion to the store.
+	if entries := &s.config.Raft.SnapshotEntries; s.has("crowd") && *entries != 0 {
+		s.knobs.SnapshotEntries, *entries = knobs.Knob(*entries), 0
+	}
 }
 
 // drawKnobs lowers a quarter, half or three quarters of the knobs. Each order of magnitude in a

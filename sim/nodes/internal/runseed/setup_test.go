@@ -36,3 +36,15 @@ func TestOlderPlansKeepTheirSettings(t *testing.T) {
 		require.Equal(t, want, []any{s.tight, s.config.Server.Writes}, "seed %d", seed)
 	}
 }
+
+// With a snapshot after every 25 entries, seed 313000851 wrote 10 GB, and ran out of CPU time.
+func TestACrowdGetsNoFixedIntervalOfSnapshots(t *testing.T) {
+	const seed = 313000851
+	s := drawSetup(drawPlan(seed), nil)
+	require.Contains(t, s.workloads, "crowd")
+	require.EqualValues(t, 25, s.config.Raft.SnapshotEntries)
+
+	s.drawConditions(seed)
+	require.Zero(t, s.config.Raft.SnapshotEntries)
+	require.EqualValues(t, 25, s.knobs.SnapshotEntries)
+}
