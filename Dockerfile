@@ -27,7 +27,7 @@ FROM runtime AS prebuilt
 COPY --chown=65532:65532 LICENS[E] bin/imag[e] /
 VOLUME /data
 
-FROM golang:1.26 AS build
+FROM golang:1.27 AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download

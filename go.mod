@@ -1,6 +1,6 @@
 module github.com/lockstepdb/lockstep
 
-go 1.26.0
+go 1.27.0
 
 require (
 	// The latencies of lockstep bench, exact to three digits in bounded memory.
@@ -12,14 +12,14 @@ require (
 	// processes.
 	github.com/cespare/xxhash/v2 v2.3.0
 	// Tests only. chromedp's protocol types.
-	github.com/chromedp/cdproto v0.160.1
+	github.com/chromedp/cdproto v0.162.7
 	// Tests only. Drives Chromium, to test pages and to make the pictures.
-	github.com/chromedp/chromedp v0.24.0
+	github.com/chromedp/chromedp v0.25.0
 	// Tests only. Golden traces of the node as text files.
 	github.com/cockroachdb/datadriven v1.0.3
 	// Tests only. Validates HTTP requests and responses against the OpenAPI description.
 	// libopenapi-validator would bring in more modules.
-	github.com/getkin/kin-openapi v0.153.0
+	github.com/getkin/kin-openapi v0.154.0
 	// Passes the parsed layers to koanf.
 	github.com/knadh/koanf/providers/confmap v1.0.1
 	// Merges flags, environment, file and defaults key by key. viper lowercases keys and brings in
@@ -43,9 +43,9 @@ require (
 	github.com/stretchr/testify v1.12.1
 	// Reads and writes etcd's database for restore and export etcd. Nodes don't use it. etcdutl's
 	// packages would bring in etcd's server.
-	go.etcd.io/bbolt v1.5.0
+	go.etcd.io/bbolt v1.5.1
 	// The messages of etcd's API, and the error texts that its clients compare.
-	go.etcd.io/etcd/api/v3 v3.7.4
+	go.etcd.io/etcd/api/v3 v3.7.5
 	// Raft as a state machine without I/O. It is the default engine. The other one, raft-core, is a
 	// dependency only of the module in cmd/lockstep/lockstep-raft-core.
 	go.etcd.io/raft/v3 v3.7.0
@@ -58,28 +58,28 @@ require (
 	// Spans.
 	go.opentelemetry.io/otel/trace v1.48.0
 	// Tests only. Receives traces as a collector does.
-	go.opentelemetry.io/proto/otlp v1.11.0
+	go.opentelemetry.io/proto/otlp v1.12.0
 	// Reads the configuration, with line numbers for error messages. It is the successor of the
 	// archived gopkg.in/yaml.v3.
 	go.yaml.in/yaml/v3 v3.0.6
 	// HTTP/2's frame types, with which the server parses gRPC's connections. Tests use it for
 	// clients that break the protocol.
-	golang.org/x/net v0.64.0
+	golang.org/x/net v0.65.0
 	// fdatasync, fallocate, free space, record locks and clocks, some of which package syscall
 	// lacks.
-	golang.org/x/sys v0.50.0
+	golang.org/x/sys v0.51.0
 	// Distinguishes a terminal from a pipe. File modes would mistake /dev/null for a terminal.
-	golang.org/x/term v0.48.0
+	golang.org/x/term v0.49.0
 	// Converts files that were saved as UTF-16.
-	golang.org/x/text v0.44.0
+	golang.org/x/text v0.45.0
 	// Rate limits for clients.
 	golang.org/x/time v0.16.0
 	// The HTTP routes that etcd's API declares, from which the JSON gateway takes its paths.
-	google.golang.org/genproto/googleapis/api v0.0.0-20261202194610-22e8acf14972
+	google.golang.org/genproto/googleapis/api v0.0.0-20261221170044-6871568f69e5
 	// Structured error details, so that clients need not parse messages.
-	google.golang.org/genproto/googleapis/rpc v0.0.0-20261202194610-22e8acf14972
+	google.golang.org/genproto/googleapis/rpc v0.0.0-20261221170044-6871568f69e5
 	// The API, and the streams between nodes.
-	google.golang.org/grpc v1.85.0
+	google.golang.org/grpc v1.86.0
 	// The messages of the API and the format of commands. Hot paths use protowire, without
 	// reflection. gogo/protobuf is unmaintained.
 	google.golang.org/protobuf v1.36.12

@@ -52,7 +52,7 @@ jobs:
     timeout-minutes: ${{ matrix.stage == 'nightly' && 180 || 45 }}
     # The stages install Debian's packages, mount file systems, and create namespaces.
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --privileged --init
       volumes: [/var/lib/docker]
     env:
@@ -112,7 +112,7 @@ jobs:
 
       - uses: actions/setup-go@v7
         with:
-          go-version: 1.26.x
+          go-version: 1.27.x
 
       - run: make test
         env:

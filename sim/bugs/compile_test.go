@@ -103,7 +103,7 @@ func (e *editedImporter) Import(name string) (*types.Package, error) {
 		}
 		files = append(files, f)
 	}
-	config := types.Config{Importer: e, GoVersion: "go1.26"}
+	config := types.Config{Importer: e, GoVersion: "go1.27"}
 	p, err := config.Check(name, e.fset, files, nil)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)

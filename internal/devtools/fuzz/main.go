@@ -92,7 +92,7 @@ func findTargets() (targets []target, err error) {
 func (t target) fuzz(length time.Duration, printed bool) (failure string) {
 	out, err := exec.Command("go", "test", "-run", "^$", "-fuzz", "^"+t.name+"$", "-fuzztime", length.String(),
 		"-parallel", fuzzWorkers, t.dir).CombinedOutput()
-	if count := executions.FindSubmatch(out); count != nil && (err == nil || isSpuriousDeadline(string(out))) {
+	if count := executions.FindSubmatch(out); count != nil && err == nil {
 		fmt.Printf("ok  \tfuzz %s %s\t%s executions\n", t.dir, t.name, count[1])
 		return ""
 	} else if err == nil {
@@ -123,16 +123,4 @@ func takeInput(file string) string {
 	}
 	return fmt.Sprintf("mkdir -p %s && printf %%s %s | base64 -d >%s",
 		path.Dir(file), base64.StdEncoding.EncodeToString(text), file)
-}
-
-// isSpuriousDeadline recognizes https://go.dev/issue/75804 (fixed in Go 1.27): at the end of
-// -fuzztime the coordinator may report its own deadline as a failure. The output then has only the
-// context's error and no failing input. Any other output is a real failure.
-func isSpuriousDeadline(out string) bool {
-	_, failure, ok := strings.Cut(out, "--- FAIL: ")
-	if !ok || strings.Contains(out, "Failing input written") {
-		return false
-	}
-	lines := strings.Split(failure, "\n")
-	return len(lines) > 2 && strings.TrimSpace(lines[1]) == "context deadline exceeded" && lines[2] == "FAIL"
 }

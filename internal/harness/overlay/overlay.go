@@ -17,7 +17,7 @@ import (
 const Tag = "simnodes"
 
 // suggestedToolchain is the newest toolchain with which the patches were tested.
-const suggestedToolchain = "go1.27.3"
+const suggestedToolchain = "go1.27.5"
 
 var (
 	// releases lists the releases of Go that the patches fit, oldest first.

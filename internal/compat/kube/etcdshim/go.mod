@@ -1,4 +1,4 @@
 // Replaces etcd's server in ../kubernetes/go.mod.
 module go.etcd.io/etcd/server/v3
 
-go 1.26.0
+go 1.27.0
