@@ -111,7 +111,8 @@ func (p *jsonParser) node(depth int) (*node, error) {
 		return nil, errorAt(p.input, n.offset, "nested deeper than %d objects and lists", jsonDepthMax)
 	}
 	n.value = delim
-	for p.d.More() {
+	// At the end of the input, More would make the decoder report a syntax error.
+	for p.nextOffset() < len(p.input) && p.d.More() {
 		var one member
 		if delim == '{' {
 			one.offset = p.nextOffset()

@@ -75,13 +75,17 @@ func parseEntries(r io.Reader, visit func(*rawEntry) error) (isCut bool, err err
 		return false, fmt.Errorf("it is longer than %d MiB", entryBytesMax>>20)
 	case err == errInputEnds:
 		return p.isCut, nil
-	case err == io.EOF || err == io.ErrUnexpectedEOF:
+	case err == io.EOF || err == io.ErrUnexpectedEOF || err.Error() == unexpectedEnd:
 		return false, errors.New("the input ends in the middle of it")
 	case errors.As(err, &syntax):
 		return false, fmt.Errorf("%w; %s", err, formatHint)
 	}
 	return false, err
 }
+
+// unexpectedEnd is the text of the decoder's error after More has met the end of the input. That
+// error has the type of any other syntax error.
+const unexpectedEnd = "unexpected end of JSON input"
 
 // errInputEnds means that the input ends between two objects.
 var errInputEnds = errors.New("the input ends")
