@@ -29,15 +29,12 @@ need_grpcurl() {
 	GOBIN=$prefix/bin go install github.com/fullstorydev/grpcurl/cmd/grpcurl@v1.9.4
 }
 
-# Debian's Delve is too old for this Go.
+# The Delve of Debian and that of conda-forge are too old for this Go.
 need_dlv() {
 	local prefix=$PWD/bin/delve
 	PATH=$PATH:$prefix/bin
 	if command -v dlv >/dev/null; then return; fi
 	echo "ci: installing dlv"
-	if command -v micromamba >/dev/null && micromamba create -q -y -p "$prefix" -c conda-forge delve; then
-		return
-	fi
 	GOBIN=$prefix/bin go install github.com/go-delve/delve/cmd/dlv@v1.28.0
 }
 
