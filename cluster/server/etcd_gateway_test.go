@@ -22,6 +22,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"golang.org/x/net/http2"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/protobuf/encoding/protojson"
@@ -259,6 +260,41 @@ func TestGRPCClientsMayOfferHTTP1(t *testing.T) {
 	require.NoError(t, err)
 	defer r.Body.Close()
 	require.Equal(t, http.StatusBadRequest, r.StatusCode)
+}
+
+// The port sends SETTINGS before it chooses a server, and the server then sends its own. RFC 9218
+// forbids that the second change this setting.
+func TestTheSettingForPrioritiesDoesNotChange(t *testing.T) {
+	t.Parallel()
+	f := certificatetest.New(t)
+	_, g := startWithEtcd(t, func(o *Options) { o.TLS = f.Keyring("demo", 1).ForClients() })
+	config := f.ToServers()
+	config.NextProtos = []string{"h2", "http/1.1"}
+	// The port sends no SETTINGS until gRPC is served.
+	grpcConn := g.dial(grpc.WithTransportCredentials(credentials.NewTLS(f.ToServers())))
+	_, err := etcdpb.NewKVClient(grpcConn).Range(background(t), &etcdpb.RangeRequest{Key: []byte("k")})
+	require.NoError(t, err)
+
+	conn, err := tls.Dial("tcp", g.grpcAddr, config)
+	require.NoError(t, err)
+	defer conn.Close()
+	require.NoError(t, conn.SetDeadline(time.Now().Add(waitTimeout)))
+	io.WriteString(conn, http2.ClientPreface)
+	framer := http2.NewFramer(conn, conn)
+	require.NoError(t, framer.WriteSettings())
+	const getRoot = "\x82\x87\x84" // GET, https and / in HPACK's static table
+	require.NoError(t, framer.WriteHeaders(http2.HeadersFrameParam{
+		StreamID: 1, BlockFragment: []byte(getRoot), EndHeaders: true, EndStream: true,
+	}))
+	nextValue := func() uint32 {
+		frame, err := framer.ReadFrame()
+		require.NoError(t, err)
+		require.IsType(t, &http2.SettingsFrame{}, frame)
+		value, _ := frame.(*http2.SettingsFrame).Value(http2.SettingNoRFC7540Priorities)
+		return value
+	}
+	ofPort := nextValue()
+	require.Equal(t, ofPort, nextValue())
 }
 
 // etcd3gw parses each chunk as a message, and lua-resty-etcd waits for the newline.

@@ -35,7 +35,9 @@ func (m *Mux) identifyByFirstRequest(c *Conn) (*Listener, error) {
 	// sign that it is ready.
 	isServed := m.GRPC.isServed.Load()
 	if isServed {
-		if err := framer.WriteSettings(); err != nil {
+		// net/http sends this setting later, and curl closes a connection on which it changes.
+		noPriorities := http2.Setting{ID: http2.SettingNoRFC7540Priorities, Val: 1}
+		if err := framer.WriteSettings(noPriorities); err != nil {
 			return nil, err
 		}
 		c.in = &settingsAckFilter{in: bufio.NewReaderSize(c.in, frameHeaderBytes), unread: len(http2.ClientPreface)}
