@@ -399,6 +399,15 @@ func TestTooManyHeaders(t *testing.T) {
 	require.NoError(t, err)
 }
 
+func TestTheLimitOnHeadersMayExceedThatOfNetHTTP(t *testing.T) {
+	own, etcd := startWithEtcd(t, func(o *Options) { o.HeadersMax = 2 * http.DefaultMaxHeaderValueCount })
+	headers := strings.Repeat("X: y\r\n", http.DefaultMaxHeaderValueCount+1)
+	for _, address := range []string{own.http, etcd.grpcAddr} {
+		r, _ := rawTo(t, address, "GET /livez HTTP/1.1\r\nHost: x\r\n"+headers+"\r\n")
+		require.Equal(t, http.StatusOK, r.StatusCode)
+	}
+}
+
 // gRPC's own client would not send them: it knows the server's bound.
 func TestHeaderBytesOverGRPC(t *testing.T) {
 	g := start(t, nil)

@@ -97,6 +97,9 @@ func TestErrorsHaveTheirPlace(t *testing.T) {
 		`{"success":[{"delete":{"prefix":"a","key":"b"}}]}`:     "a prefix stands alone",
 		"{\n\"success\" []}":                                    "line 2, column 11: no JSON",
 		`{"success":[`:                                          "line 1, column 13: the document ends too early",
+		"{\"success\":[],\n}":                                   "line 1, column 14: no JSON: nothing follows this comma",
+		`{“a”:1}`:                                               "line 1, column 2: no JSON",
+		`{"\u12":1}`:                                            "line 1, column 2: no JSON",
 		`{} {}`:                                                 "line 1, column 4: there is more after the transaction",
 	} {
 		_, err := ParseTxn([]byte(input))

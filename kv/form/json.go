@@ -146,7 +146,7 @@ func (p *jsonParser) token() (json.Token, error) {
 	var syntax *json.SyntaxError
 	switch {
 	case errors.As(err, &syntax):
-		return nil, errorAt(p.input, max(int(syntax.Offset)-1, start), "no JSON: %v", err)
+		return nil, p.syntaxError(start, syntax)
 	case err != nil:
 		return nil, errorAt(p.input, len(p.input), "the document ends too early")
 	}
@@ -157,6 +157,17 @@ func (p *jsonParser) token() (json.Token, error) {
 		}
 	}
 	return token, nil
+}
+
+// syntaxError places the decoder's error at the token that begins at start. A comma before a
+// closing bracket gets its own text, since the decoder's would name the comma but not its place.
+func (p *jsonParser) syntaxError(start int, err *json.SyntaxError) error {
+	before := bytes.TrimRight(p.input[:start], " \t\r\n")
+	closes := start < len(p.input) && (p.input[start] == '}' || p.input[start] == ']')
+	if closes && bytes.HasSuffix(before, []byte(",")) {
+		return errorAt(p.input, len(before)-1, "no JSON: nothing follows this comma")
+	}
+	return errorAt(p.input, start, "no JSON: %v", err)
 }
 
 // loneSurrogate returns the offset of a \u escape for half of a UTF-16 surrogate pair without its

@@ -3,6 +3,7 @@ package etcdhttp
 import (
 	"context"
 	"fmt"
+	"math"
 	"net"
 	"net/http"
 	"strings"
@@ -36,6 +37,8 @@ func NewServer(api *grpcapi.Server) *http.Server {
 		MaxHeaderBytes:    s.HeaderBytesMax,
 		ErrorLog:          s.Log.ForHTTP(),
 		Protocols:         new(http.Protocols),
+		// MaxHeaderBytes bounds them, and serve refuses too many with its own error.
+		MaxHeaderValueCount: math.MaxInt,
 		HTTP2: &http.HTTP2Config{
 			// At this limit some clients, such as Java's, fail instead of opening a connection.
 			MaxConcurrentStreams: s.StreamsMax, MaxReadFrameSize: 16 << 10,

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"math"
 	"net/http"
 	"sync"
 	"time"
@@ -45,6 +46,8 @@ func (s *Server) newHTTPServer(handler http.Handler) *http.Server {
 		IdleTimeout:       s.IdleTimeout,
 		MaxHeaderBytes:    s.HeaderBytesMax,
 		ErrorLog:          s.Log.ForHTTP(),
+		// MaxHeaderBytes bounds them, and the API refuses too many with its own error.
+		MaxHeaderValueCount: math.MaxInt,
 	}
 }
 

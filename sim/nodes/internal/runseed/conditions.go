@@ -46,7 +46,7 @@ func (s *setup) drawConditions(seed uint64) {
 	}
 	// A crowd puts up to 48 MiB into the history. With snapshots at a fixed interval, the nodes
 	// would write gigabytes, and exceed the run's limit on CPU time. The knob leaves the interval
-	// in proportion to the store.
+	// in proportion to the store. Every fourth process lacks it; see knobsOfProcess.
 	if entries := &s.config.Raft.SnapshotEntries; s.has("crowd") && *entries != 0 {
 		s.knobs.SnapshotEntries, *entries = knobs.Knob(*entries), 0
 	}
