@@ -22,6 +22,9 @@ var (
 // partFile is the part of a corruption that the faults DamageFile and Rewind cause.
 const partFile = "file"
 
+// logEndBytes is the size of LOG-END, up to the end of its second slot.
+const logEndBytes = 4096 + 60
+
 // damageDirectory injects DamageFile and Rewind. It copies the directory of a running process. undo
 // powers the process off, damages a file or restores the copy, and schedules the restart.
 func (f *faultInjector) damageDirectory(fault *plan.Fault, p *process) (undo func()) {
@@ -109,6 +112,9 @@ func (p *process) damageFile(how string, earlier *vfs.Mem, random *plan.Stream) 
 		panic(err) // cannot happen: the file exists, and no fault hook is set
 	}
 	r := &corruption{part: partFile, name: name, cut: len(b) < len(old)}
+	if name == logEndFile { // an earlier fault may have extended it, and that part may go
+		r.cut = len(b) < logEndBytes
+	}
 	for r.off < int64(min(len(old), len(b))) && old[r.off] == b[r.off] {
 		r.off++
 	}
