@@ -99,7 +99,9 @@ short() {
 
 all_plain() {
 	all=$(packages '') || exit 1
-	plain $full -skip "^$alone\$" $(echo "$all" | grep -xE "./$unraced")
+	# At full length these compute most of the time. With more packages than CPUs, test/e2e and sim
+	# would last as long as all of them together, and reach their timeout on a slow machine.
+	plain $full -p "$cpus" -skip "^$alone\$" $(echo "$all" | grep -xE "./$unraced")
 	plain $full -run "^$alone\$" ./test/e2e
 	# The packages of those tests are searched for, so that each test that all_race skips runs here.
 	plain $full -run "^$unraced_tests\$" $(for dir in $(echo "$all" | grep -vxE "./$unraced"); do

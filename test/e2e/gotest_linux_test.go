@@ -71,7 +71,9 @@ func TestSimTest(t *testing.T) {
 	t.Parallel()
 	m := newUserModule(t)
 	before := tree(t, m.dir)
+	t.Cleanup(func() { assert.Equal(t, before, tree(t, m.dir)) })
 
+	// This runs before the others, which would each compile the patched runtime.
 	t.Run("the race of the manual", func(t *testing.T) {
 		source, _ := m.sh(t, 0, "cat flaky/hits_test.go")
 		assert.Contains(t, document(t, "docs/flaky-tests.md"), source)
@@ -98,6 +100,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("failures repeat, or are reported as not repeatable", func(t *testing.T) {
+		t.Parallel()
 		tests := m.results(t, 1, "lockstep sim test ./failing ./flaky --from 1 --seeds 200")
 		for name, places := range map[string]string{
 			"TestLockOrder": `^\[failing_test.go:1[67]]$`, "TestLostUpdateInSynctest": `^\[failing_test.go:25]$`,
@@ -118,6 +121,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("match", func(t *testing.T) {
+		t.Parallel()
 		const search = "lockstep sim test ./failing --run Timeout --from 1 --seeds 200 --match "
 		slow := m.results(t, 1, search+"' too slow (a.b)'")["TestShortTimeout"]
 		m.sh(t, 1, slow.Replay)
@@ -138,6 +142,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("the calm machine", func(t *testing.T) {
+		t.Parallel()
 		tests := m.results(t, 1, "lockstep sim test ./causes --run 'Random|LongLoops' --from 0 --seeds 200")
 		assert.True(t, tests["TestRandomChoice"].Cause.Random)
 		assert.Zero(t, tests["TestRandomChoice"].Cause.Count)
@@ -146,6 +151,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("a failure without delays is compared with a run that passes", func(t *testing.T) {
+		t.Parallel()
 		tests := m.results(t, 1, "lockstep sim test ./contrast --from 1 --seeds 200")
 		for name, want := range map[string]string{
 			"Clock": "clock 0", "SeededByClock": "clock 0", "Select": "select 37", "Map": "map 45", "LargeMap": "map 5[26]",
@@ -169,6 +175,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("a hang is shrunk with a shorter timeout", func(t *testing.T) {
+		t.Parallel()
 		file := filepath.Join(t.TempDir(), "timeouts")
 		prefix := "TIMEOUTS=" + quote.Word(file) + " "
 		const search = "lockstep sim test ./causes --run Heartbeats --from 1 --seeds 1000 --match 'out after 10m0s'"
@@ -183,6 +190,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("each way to fail", func(t *testing.T) {
+		t.Parallel()
 		test := m.results(t, 1, "lockstep sim test ./causes --run EachWay --seed 1")["TestEachWayToFail"]
 		const place = `causes_test.go:\d+: `
 		assert.Regexp(t, "^"+place+"fails without a message;"+place+"recovered;"+place+"in a cleanup$",
@@ -191,6 +199,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("together", func(t *testing.T) {
+		t.Parallel()
 		m.sh(t, 0, "lockstep sim test ./causes --run OfTwo --seed 1")
 		both := m.results(t, 1, "lockstep sim test ./causes --run OfTwo --seed 1 --together")["a run of 2 tests"]
 		assert.Regexp(t, "another test has run", both.Failures)
@@ -198,6 +207,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("leaks", func(t *testing.T) {
+		t.Parallel()
 		m.sh(t, 0, "lockstep sim test ./leaks --seed 1")
 		tests := m.results(t, 1, "lockstep sim test ./leaks --leaks --from 0 --seeds 5 --repeat 1")
 		for name, test := range tests {
@@ -217,6 +227,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("what is not simulated hides no failure", func(t *testing.T) {
+		t.Parallel()
 		tests := m.results(t, 1, "lockstep sim test ./causes --run Hidden --from 1 --seeds 300")
 		for name, test := range tests {
 			require.Equal(t, gotest.Failed, test.Status, name)
@@ -233,6 +244,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("sockets behave as those of Linux, and none is real", func(t *testing.T) {
+		t.Parallel()
 		m.sh(t, 0, "go test ./simulated")
 		for name, test := range m.results(t, 0, "lockstep sim test ./simulated --from 0 --seeds 10 --repeat 1") {
 			assert.Equal(t, 10, test.Runs[gotest.Passed], "%s %s", name, test.Reason)
@@ -245,6 +257,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("race detector", func(t *testing.T) {
+		t.Parallel()
 		const race = "CGO_ENABLED=1 lockstep sim test --seed 1 "
 		m.sh(t, 0, race+"./simulated -- -race")
 		out, _ := m.sh(t, 1, race+"./failing --run DataRace -- -race")
@@ -253,6 +266,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("what is not simulated is not checked", func(t *testing.T) {
+		t.Parallel()
 		tests := m.results(t, 2, "lockstep sim test ./unchecked --seed 0")
 		for name, reason := range map[string]string{
 			"Child": "child process", "Allocations": "memory", "DNS": "DNS", "LeakProfile": "goroutineleak",
@@ -272,6 +286,7 @@ func TestSimTest(t *testing.T) {
 	})
 
 	t.Run("wrong arguments", func(t *testing.T) {
+		t.Parallel()
 		for args, code := range map[string]int{
 			"./flaky --run Nothing": 2, "./simulated --run Synctest/nothing": 2, "./missing": 65, "--run '('": 64,
 			"--match ' '": 64, "--debug": 64, "--seed 1 --seeds 2": 64, "-- -coverprofile=x": 64, "''": 64,
@@ -285,6 +300,4 @@ func TestSimTest(t *testing.T) {
 		_, errs = m.sh(t, 64, "lockstep sim test -run X")
 		assert.Contains(t, errs, "write --run;")
 	})
-
-	assert.Equal(t, before, tree(t, m.dir))
 }
