@@ -84,13 +84,10 @@ func (e *entry) grant() (*Grant, error) {
 // the empty prefix, which allows all keys.
 func parsePrefixes(field *yaml.Node) ([][]byte, error) {
 	var all []string
-	switch field.ShortTag() {
-	case "!!null":
-		if !field.IsZero() {
-			return nil, errors.New(`its prefix has no value: leave the field out, or write "", to allow all keys`)
-		}
+	switch {
+	case field.IsZero():
 		all = []string{""}
-	case "!!seq":
+	case field.ShortTag() == "!!seq":
 		for i, item := range field.Content { // YAML reads the items of [user:, order:] as keys
 			if item.Kind == yaml.MappingNode && len(item.Content) == 2 && item.Content[1].Value == "" &&
 				yamlfile.IsNull(item.Content[1]) {
@@ -114,6 +111,11 @@ func parsePrefixes(field *yaml.Node) ([][]byte, error) {
 		all = make([]string, 1)
 		if err := yamlfile.Decode(field, &all[0]); err != nil {
 			return nil, err
+		}
+		// YAML also reads an unquoted >, | or &app/ as empty.
+		isQuoted := field.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle) != 0
+		if all[0] == "" && (!isQuoted || field.Value != "" || yamlfile.IsNull(field)) {
+			return nil, errors.New(`its prefix has no value: quote the prefix, or write "" to allow all keys`)
 		}
 	}
 	prefixes := make([][]byte, len(all))

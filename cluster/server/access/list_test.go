@@ -69,9 +69,23 @@ func TestRolesAndPrefixes(t *testing.T) {
 func TestPrefixesAsTheyAreWritten(t *testing.T) {
 	for text, prefix := range map[string]string{
 		`""`: "", `"orders/"`: "orders/", "12": "12", "!!binary /w==": "\xff", "[user:, order:]": "user:",
+		`''`: "", `!!str ""`: "", `&all ""`: "", `"!app/"`: "!app/", `'>'`: ">", "!!str 010": "010", `["&a"]`: "&a",
 	} {
 		l := open(t, `- {name: a, token: "TOKEN", role: read, prefix: `+text+"}")
 		require.Equal(t, prefix, string(l.Bearer(token).prefixes[0]))
+	}
+}
+
+func TestOnlyAQuotedEmptyPrefixAllowsAllKeys(t *testing.T) {
+	for _, text := range []string{
+		"!app/", "!", ">", "|", ">-", "|+", "!!str", "!!binary", `!!binary "\n"`, `!!null ""`, "&app/", "&app/ !!str",
+		"#app/", "null",
+	} {
+		for _, field := range []string{"prefix: ", "prefix: a/\n  read-prefix: ", "prefix:\n  - a/\n  - "} {
+			err := Check([]byte("- name: a\n  role: read\n  certificate: b\n  " + field + text + "\n"))
+			require.Error(t, err, field+text)
+			require.Regexp(t, "quote|one of its prefixes is empty", err.Error(), field+text)
+		}
 	}
 }
 

@@ -1,7 +1,7 @@
 // Package yamlfile reads the YAML files that users write: settings, the access list and plans.
 //
-// Parse turns a text into a tree without aliases, merge keys and repeated keys, and Decode fills a
-// struct from the tree. Explain adds advice to any error about the text.
+// Parse turns a text into a tree without aliases, merge keys, repeated keys and unknown tags, and
+// Decode fills a struct from the tree. Explain adds advice to any error about the text.
 package yamlfile
 
 import (
@@ -21,6 +21,11 @@ const (
 	aliasedBytesMax = 16 << 20 // what all aliases together stand for
 	nodeBytes       = 16       // what a node counts for, in addition to its text
 )
+
+// knownTags are YAML's own tags, and the empty one of a document. Any other tag is most likely the
+// start of an unquoted value, which the library would drop.
+var knownTags = []string{"", "!!str", "!!int", "!!float", "!!bool", "!!null", "!!binary", "!!timestamp",
+	"!!map", "!!seq", "!!merge", "!!set", "!!omap", "!!pairs"}
 
 // Parse returns the root of the text's only document, which is null if the text has none. An alias
 // and its anchor share one node.
@@ -60,6 +65,9 @@ type resolver struct {
 
 // resolve resolves all that is below n, and returns the size that n has then.
 func (r *resolver) resolve(n *yaml.Node) (int, error) {
+	if !slices.Contains(knownTags, n.Tag) {
+		return 0, &Error{n.Line, fmt.Sprintf("%.40q is an unknown YAML tag: quote a value that begins with !", n.Tag)}
+	}
 	size := nodeBytes + len(n.Value)
 	for i, child := range n.Content {
 		childSize, isResolved := r.anchorBytes[child.Alias]

@@ -84,3 +84,29 @@ func TestLimits(t *testing.T) {
 	_, err := Parse([]byte(wide))
 	require.NoError(t, err)
 }
+
+func TestUnknownTagsAreRefused(t *testing.T) {
+	for _, text := range []string{
+		"b: !app/", "b: !app/ c", "b: !", "b: ! c", `b: ! ""`, "b: !!app/", "b: !<tag:example.org,2000:c> d",
+		"!b c: d", "! b: c", "b: !c {d: e}", "b: ! {d: e}", "b: !c [d]", "b: ! [d]", "b: [c, !d , e]", "b: &c !d e",
+		"<<: !b {c: d}",
+	} {
+		_, err := Parse([]byte("a: 1\n" + text))
+		require.ErrorContains(t, err, "line 2: ", text)
+		require.ErrorContains(t, err, "unknown YAML tag: quote", text)
+	}
+	_, err := Parse([]byte("--- !a\nb: c"))
+	require.ErrorContains(t, err, "unknown YAML tag")
+}
+
+func TestStandardTagsAreRead(t *testing.T) {
+	for _, text := range []string{
+		`["!a", '!', a!, 1, 1.5, true, ~, 2001-01-01, <<, =]`, "a: |\n  !b", "# !a", "---",
+		`[!!str 1, !!int "1", !!float 1, !!bool true, !!null "", !!binary /w==, !!timestamp 2001-01-01]`,
+		"[!!map {}, !!seq [], !!set {a}, !!omap [a: 1], !!pairs [a: 1], !<tag:yaml.org,2002:str> a]",
+		"[&a {b: c}, {<<: *a}, {!!merge <<: *a}]",
+	} {
+		_, err := Parse([]byte(text))
+		require.NoError(t, err, text)
+	}
+}
