@@ -53,3 +53,35 @@ func TestLimitsAreShared(t *testing.T) {
 	_, err = cl.Compact(ctx, 1)
 	require.ErrorIs(t, err, client.ErrCompacted, "without a history only the newest two revisions are readable")
 }
+
+func TestRaisingHistoryBytesKeepsTheSpareBytes(t *testing.T) {
+	const miB, spare = 1 << 20, 2 << 30
+	m := newGroup(t, 1, func(*Config) {}).start().leader()
+	m.awaitReady()
+	cl, ctx := m.nativeClient(), testContext(t)
+	size := func(miBs uint64) *uint64 { return new(miBs * miB) }
+	for name, test := range map[string]struct {
+		miBsBefore uint64
+		change     *kvpb.Limits
+		wantSpare  uint64
+	}{
+		"raised":                {64, &kvpb.Limits{HistoryBytes: size(65)}, spare},
+		"raised above spare":    {64, &kvpb.Limits{HistoryBytes: size(4096)}, spare},
+		"raised to the default": {32, &kvpb.Limits{HistoryBytes: size(64)}, spare},
+		"raised, shorter time":  {64, &kvpb.Limits{HistoryBytes: size(1024), HistoryMillis: new(uint64(1))}, spare},
+		"repeated":              {1024, &kvpb.Limits{HistoryBytes: size(1024)}, spare},
+		"another limit":         {64, &kvpb.Limits{Leases: new(uint64(7))}, spare},
+		"raised as a cap":       {64, &kvpb.Limits{HistoryBytes: size(1024), HistorySpareBytes: size(0)}, 0},
+		"at most the default":   {64, &kvpb.Limits{HistoryBytes: size(64)}, 0},
+		"lowered":               {1024, &kvpb.Limits{HistoryBytes: size(512)}, 0},
+		"shorter time":          {64, &kvpb.Limits{HistoryMillis: new(uint64(1))}, 0},
+	} {
+		_, err := cl.SetLimits(ctx, &kvpb.Limits{
+			HistoryBytes: size(test.miBsBefore), HistoryMillis: new(uint64(1000)), HistorySpareBytes: new(uint64(spare)),
+		})
+		require.NoError(t, err, name)
+		l, err := cl.SetLimits(ctx, test.change)
+		require.NoError(t, err, name)
+		require.Equal(t, test.wantSpare, l.GetHistorySpareBytes(), name)
+	}
+}

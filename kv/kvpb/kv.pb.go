@@ -1979,8 +1979,9 @@ type Limits struct {
 	Leases         *uint64 `protobuf:"varint,6,opt,name=leases,proto3,oneof" json:"leases,omitempty"`
 	LeaseMillisMin *uint64 `protobuf:"varint,7,opt,name=lease_millis_min,json=leaseMillisMin,proto3,oneof" json:"lease_millis_min,omitempty"`
 	// Unless it is 0, the newest history_bytes never expire by age, and the history grows up to
-	// this size in memory that the data leaves unused. A change that omits this field, and sets
-	// history_bytes or lowers history_millis, sets it to 0.
+	// this size in memory that the data leaves unused. A change that omits this field sets it to 0
+	// if it lowers history_bytes or history_millis, or sets history_bytes to 64 MiB. A change that
+	// raises history_bytes never does.
 	HistorySpareBytes *uint64 `protobuf:"varint,8,opt,name=history_spare_bytes,json=historySpareBytes,proto3,oneof" json:"history_spare_bytes,omitempty"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache

@@ -1494,7 +1494,7 @@ components:
         request_key_millis: { type: integer, format: int64, minimum: 0, maximum: 315360000000, description: "How long the store remembers a request key." }
         leases: { type: integer, format: int64, minimum: 0, maximum: 4194304, description: "How many leases may exist at a time." }
         lease_millis_min: { type: integer, format: int64, minimum: 1, maximum: 315360000000, description: "The shortest time to live of a lease." }
-        history_spare_bytes: { type: integer, format: int64, minimum: 0, description: "How much otherwise unused memory the history may take. If it is 0, the history is fixed: it ends at `history_bytes` or `history_millis`, whichever is reached first. A PUT that sets `history_bytes` or lowers `history_millis` also sets this to 0, unless it has a value for this, too." }
+        history_spare_bytes: { type: integer, format: int64, minimum: 0, description: "How much otherwise unused memory the history may take. If it is 0, the history is fixed: it ends at `history_bytes` or `history_millis`, whichever is reached first. A PUT that omits this field sets it to 0 if it lowers `history_bytes` or `history_millis`, or sets `history_bytes` to 64 MiB. A PUT that raises `history_bytes` never does." }
     List:
       type: object
       required: [revision, count]
