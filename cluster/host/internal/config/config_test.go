@@ -51,6 +51,8 @@ func TestValidateNamesTheFieldItsValueAndWhatToDo(t *testing.T) {
 			`server.allowed-hosts is "*.example.org": write complete names`},
 		{func(c *Config) { c.Server.AllowedHosts = []string{"https://db"} }, `server.allowed-hosts is "https://db"`},
 		{func(c *Config) { c.TLS.CRL = "ca.crl" }, `tls.crl is "ca.crl": it needs TLS`},
+		{func(c *Config) { c.TLS.ClientCertificates, c.Insecure = "required", true },
+			`tls.client-certificates is "required": it needs TLS`},
 		{func(c *Config) { c.TLS.VersionMin = "1.1" }, `tls.version-min is "1.1": one of 1.2, 1.3`},
 		{func(c *Config) { c.GRPCAddress = "" }, `grpc-address is "": write it like host:port`},
 		{func(c *Config) { c.GRPCAddress = "127.0.0.1:70000" },

@@ -28,8 +28,12 @@ func (c *Config) validateTLS() error {
 				"or none of them: `lockstep certs` makes the files"}
 		}
 	}
+	const needsTLS = "it needs TLS: set tls.certificate, tls.key and tls.ca, or remove it"
 	if t.CRL != "" && !t.enabled() {
-		return &ConfigError{"tls.crl", t.CRL, "it needs TLS: set tls.certificate, tls.key and tls.ca, or remove it"}
+		return &ConfigError{"tls.crl", t.CRL, needsTLS}
+	}
+	if t.ClientCertificates == "required" && !t.enabled() {
+		return &ConfigError{"tls.client-certificates", t.ClientCertificates, needsTLS}
 	}
 	if _, ok := clientCertificates[t.ClientCertificates]; !ok {
 		return &ConfigError{"tls.client-certificates", t.ClientCertificates, "one of none, optional, required"}
