@@ -32,14 +32,15 @@ func NewCommand() *cobra.Command {
 		Args:  cli.Args(0, 0),
 		Long: `Create a certificate authority (CA), and certificates for three nodes and one client, as PEM files in
 a directory. With --node or --client, the command creates only the certificates that you name. It
-reuses a CA that is already in the directory, and never overwrites a file.
+reuses a CA that is already in the directory, and never overwrites a file. A node's certificate
+needs --host if you pass --ca, or if the directory has one for other hosts than loopback.
 
 The CA's key, ca-key.pem, is in the same directory. Anyone who can read it can act as any node, so
 don't copy it to the nodes. To sign with an existing CA instead, pass --ca and --ca-key. If your CA
 issues the certificates itself, each node's certificate needs the URI name lockstep:CLUSTER/node/ID.`,
 		Example: `  lockstep certs
   lockstep certs --cluster prod --host db.example.org,10.0.0.1
-  lockstep certs --node 4
+  lockstep certs --cluster prod --node 4 --host db.example.org,10.0.0.4
   lockstep certs --client backup
   lockstep certs --ca etcd/ca.crt --ca-key etcd/ca.key --cluster prod --node 1 --host 10.0.0.1`,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -100,6 +101,11 @@ func completeOptions(c *cobra.Command, o *Options, nodes []uint, days int) error
 			return cli.Usagef(c, "--node 0 is no node: ids begin at 1")
 		}
 		o.Nodes = append(o.Nodes, uint64(id))
+	}
+	// A node would load a certificate for loopback, and its clients could no longer connect.
+	hasHosts := c.Flags().Changed("host") && len(o.Hosts) > 0
+	if !hasHosts && (o.CA != "" || hasNetworkCertificate(o.Dir)) {
+		return cli.Usagef(c, "--host is missing: pass all names and addresses that clients use for the nodes")
 	}
 	return nil
 }

@@ -1,8 +1,14 @@
 package certs
 
 import (
+	"crypto/x509"
+	"encoding/pem"
 	"fmt"
+	"io/fs"
+	"net"
 	"net/netip"
+	"os"
+	"slices"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
@@ -50,4 +56,19 @@ func parseHost(text string) (string, error) {
 
 func invalidHostError(text string) error {
 	return fmt.Errorf("%q is no host name or IP address: write it like db.example.org or 10.0.0.1", text)
+}
+
+// hasNetworkCertificate reports whether a node's certificate in dir has a host other than loopback.
+func hasNetworkCertificate(dir string) bool {
+	files, _ := fs.Glob(os.DirFS(dir), "node-*.pem")
+	return slices.ContainsFunc(files, func(file string) bool {
+		text, _ := fs.ReadFile(os.DirFS(dir), file)
+		block, _ := pem.Decode(text)
+		if block == nil {
+			return false
+		}
+		c, err := x509.ParseCertificate(block.Bytes)
+		return err == nil && (slices.ContainsFunc(c.DNSNames, func(name string) bool { return name != "localhost" }) ||
+			slices.ContainsFunc(c.IPAddresses, func(ip net.IP) bool { return !ip.IsLoopback() }))
+	})
 }
