@@ -135,7 +135,7 @@ func TestTheScriptForKeysOfGRPCWorks(t *testing.T) {
 	for key := range values {
 		kv("del", key)
 	}
-	kv("import", filepath.Join(r.path, "keys.jsonl"))
+	kv("import", "--base64", filepath.Join(r.path, "keys.jsonl"))
 	for key, want := range values {
 		require.Equal(t, want, kv("get", key))
 	}

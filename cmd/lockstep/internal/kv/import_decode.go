@@ -11,32 +11,22 @@ import (
 	"unicode/utf8"
 )
 
-// encodingHint names the mixed case too, because --text would store Consul's values undecoded.
-const encodingHint = `pass --text if both keys and values are plain text; if only one of them is base64, ` +
-	`as in Consul's export, rename that field to "value_base64" or "key_base64"`
+// The advice for an entry of unknown encoding. It always names the mixed case, because --text would
+// store Consul's values undecoded.
+const (
+	mixedHint = `if only some fields are base64, like the values of Consul's export, ` +
+		`rename those to "value_base64" or "key_base64"`
+	encodingHint = "pass --text if all keys and values are plain text; " + mixedHint
+)
 
 // entryDecoder decodes the keys and values of the input, which are base64 or plain text.
 //
 // The fields of an export show its encoding. Other entries are base64 unless --text is set, but a
-// word such as "app/port" is valid base64 too. So they are ambiguous if a key decodes to binary
-// data, unless another key has the padding "=" and decodes to text. They are also ambiguous if a
-// value decodes to binary data, and nothing has padding.
+// word such as "app/port" is valid base64 too. So an entry that decodes to binary data needs a
+// flag. Other entries are no evidence, since a file may mix both encodings.
 type entryDecoder struct {
 	text, base64 bool // the flags
-
-	binaryKey, binaryValue   error // the refusal of the first that decodes to binary data
-	hasPaddedKey, hasPadding bool
-}
-
-// ambiguity returns the refusal of the entries so far, or nil if their encoding is clear.
-func (d *entryDecoder) ambiguity() error {
-	switch {
-	case d.hasPaddedKey:
-		return nil
-	case d.hasPadding:
-		return d.binaryKey
-	}
-	return cmp.Or(d.binaryKey, d.binaryValue)
+	hasPaddedKey bool // an earlier key ends in "=", so --text would be bad advice
 }
 
 func (d *entryDecoder) decode(raw *rawEntry, number int) (importEntry, error) {
@@ -57,28 +47,25 @@ func (d *entryDecoder) decode(raw *rawEntry, number int) (importEntry, error) {
 			"comes from GET /keys, or --base64 if it comes from etcd or `kv list --json`")
 	}
 	e, err := raw.decode(number, false)
-	if errors.Is(err, errNotBase64) && !d.hasPaddedKey {
+	switch {
+	case errors.Is(err, errNotBase64) && d.hasPaddedKey:
+		return e, fmt.Errorf("%w: %s", err, mixedHint)
+	case errors.Is(err, errNotBase64):
 		return e, fmt.Errorf("%w: %s", err, encodingHint)
-	} else if err != nil {
+	case err != nil:
 		return e, err
+	case !utf8.Valid(e.Key) || bytes.ContainsFunc(e.Key, unicode.IsControl):
+		return e, ambiguityError("key", *raw.Key, e.Key)
+	case !utf8.Valid(e.Value):
+		return e, ambiguityError("value", *raw.Value, e.Value)
 	}
-	isPadded := strings.HasSuffix(*raw.Key, "=")
-	d.hasPaddedKey = d.hasPaddedKey || (isPadded && isText(e.Key))
-	d.hasPadding = d.hasPadding || isPadded || strings.HasSuffix(*raw.Value, "=")
-	if d.binaryKey == nil && !isText(e.Key) {
-		d.binaryKey = ambiguityError(number, "key", *raw.Key, e.Key)
-	}
-	if d.binaryValue == nil && !d.hasPadding && !utf8.Valid(e.Value) {
-		d.binaryValue = ambiguityError(number, "value", *raw.Value, e.Value)
-	}
+	d.hasPaddedKey = d.hasPaddedKey || strings.HasSuffix(*raw.Key, "=")
 	return e, nil
 }
 
-func isText(b []byte) bool { return utf8.Valid(b) && !bytes.ContainsFunc(b, unicode.IsControl) }
-
-func ambiguityError(number int, name, text string, decoded []byte) error {
-	return badEntryError(number, fmt.Errorf("the %s %.60q may be text, or base64 for %.20q: "+
-		"pass --base64 if both keys and values are base64; %s", name, text, decoded, encodingHint))
+func ambiguityError(name, text string, decoded []byte) error {
+	return fmt.Errorf("the %s %.60q may be text, or base64 for %.20q: "+
+		"pass --base64 if all keys and values are base64; %s", name, text, decoded, encodingHint)
 }
 
 // decode validates the entry. isPlain says how its fields "key" and "value" are written.

@@ -90,11 +90,6 @@ func readImportEntries(r io.Reader, o readOptions) (_ *importInput, err error) {
 		return nil, temporaryFileError(spoolErr)
 	case err != nil:
 		return nil, exit.New(exit.BadData, "nothing was imported", "line %d, entry %d: %v", line, number, err)
-	case entries.ambiguity() != nil:
-		return nil, entries.ambiguity()
-	}
-	if entries.binaryKey != nil {
-		in.Warnings = append(in.Warnings, "all lines were read as base64, and some keys are binary data")
 	}
 	if parser.isCut {
 		in.Warnings = append(in.Warnings, "the input is only a part of a list: it says that there are more keys")

@@ -118,10 +118,10 @@ func TestTheEncodingIsKnownOrTheInputIsRefused(t *testing.T) {
 		bare("bmV3", "") + bare("AAAA", ""):                  {refused, "bmV3= AAAA= ", "new= \x00\x00\x00= "},
 		bare("a", "b"):                                       {refused, "a=b ", refused},
 		bare("city", "Rome"):                                 {refused, "city=Rome ", "r+r=F\x89\x9e "},
-		bare("bmV3", "/w=="):                                 {"new=\xff ", "bmV3=/w== ", "new=\xff "},
+		bare("bmV3", "/w=="):                                 {refused, "bmV3=/w== ", "new=\xff "},
 		bare("bmV3", "YmFy"):                                 {"new=bar ", "bmV3=YmFy ", "new=bar "},
 		bare("AAAA", "") + bare("/w==", ""):                  {refused, "AAAA= /w=== ", "\x00\x00\x00= \xff= "},
-		bare("AAAA", "") + bare("YQ==", ""):                  {"\x00\x00\x00= a= ", "AAAA= YQ=== ", "\x00\x00\x00= a= "},
+		bare("AAAA", "") + bare("YQ==", ""):                  {refused, "AAAA= YQ=== ", "\x00\x00\x00= a= "},
 		`{"Key":"a","value_base64":"/w=="}`:                  {"a=\xff ", "a=\xff ", "a=\xff "},
 		`{"kvs":[{"key":"YQ==","value":null}]}`:              {"a= ", refused, "a= "},
 	} {
@@ -139,6 +139,26 @@ func TestTheEncodingIsKnownOrTheInputIsRefused(t *testing.T) {
 			require.Equal(t, wants[i], got, "%s with %+v", text, o)
 		}
 	}
+}
+
+func TestLinesInBase64DoNotVouchForALineInText(t *testing.T) {
+	encoded := strings.Repeat(`{"key":"YQ==","value":"Yg=="}`+"\n", 3*batchKeysMax)
+	for _, plain := range []string{
+		`{"key":"app/port","value":"8080"}`, // the key decodes to binary data
+		`{"key":"file","value":"8080"}`,     // only the value does
+		`{"key":"YQ==","value":"8080"}`,
+		`{"key":"app/a","value":"b"}`,
+	} {
+		for _, text := range []string{encoded + plain, plain + encoded} {
+			_, err := entriesOf(t, strings.NewReader(text))
+			require.ErrorContains(t, err, `rename those to "value_base64" or "key_base64"`, plain)
+			require.Equal(t, exit.BadData, exit.CodeOf(err))
+		}
+	}
+	renamed := `{"key_base64":"YQ==","value_base64":"Yg=="}{"key":"app/port","value":"8080"}`
+	entries, err := entriesWith(t, strings.NewReader(renamed), readOptions{Text: true})
+	require.NoError(t, err)
+	require.Equal(t, []string{"a", "app/port"}, []string{string(entries[0].Key), string(entries[1].Key)})
 }
 
 func TestNoAdviceForConsulsExportEndsInUndecodedValues(t *testing.T) {
