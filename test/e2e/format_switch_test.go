@@ -6,7 +6,6 @@ import (
 	"io"
 	"maps"
 	"net/http"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -56,13 +55,8 @@ func (m *mixed) awaitLeader() (leader int) {
 // requireStoredState compares the answers that a test's own writes don't change.
 func (m *mixed) requireStoredState(archive string) {
 	m.t.Helper()
-	recorded := stored.Recorded(m.t, archive, "etcd-raft")
-	want, got := recorded.Switched(), m.ask()
+	want, got := stored.Recorded(m.t, archive, "etcd-raft").Switched(), m.ask()
 	maps.DeleteFunc(want, func(question, _ string) bool {
-		// From format 1, the history begins at the switch, and the leader's build chooses its size.
-		if recorded["format"] == "1" && (question == "spare bytes" || strings.HasPrefix(question, "revision")) {
-			return true
-		}
 		return question == "revision" || question == "sessions" || question == "next session"
 	})
 	maps.DeleteFunc(got, func(question, _ string) bool { return want[question] == "" })
@@ -72,9 +66,9 @@ func (m *mixed) requireStoredState(archive string) {
 	}
 }
 
-// The newest release runs a cluster of an old format under load. The cluster switches as soon as
-// one follower is upgraded, and that release can still run it afterwards.
-func TestARollingUpgradeSwitchesTheFormat(t *testing.T) {
+// The newest release switches a cluster of an old format. The cluster is then upgraded and taken
+// back under load, and keeps its state.
+func TestARollingUpgradeAfterTheSwitch(t *testing.T) {
 	t.Parallel()
 	old := buildRelease(t, newestRelease)
 	for _, format := range oldFormats {
@@ -85,7 +79,7 @@ func TestARollingUpgradeSwitchesTheFormat(t *testing.T) {
 			l := startLoad(t, m.grpc(1), m.grpc(2), m.grpc(3))
 			l.goesOn(t)
 			leader := m.awaitLeader()
-			require.Equal(t, format, m.health(leader).Format)
+			require.Equal(t, 4, m.health(leader).Format)
 
 			for _, build := range []string{binary, old} {
 				for _, id := range []int{leader%3 + 1, (leader+1)%3 + 1, leader} {
@@ -100,31 +94,29 @@ func TestARollingUpgradeSwitchesTheFormat(t *testing.T) {
 	}
 }
 
-// A leader of the newest release refuses the switch if it has not heard from a member since its own
-// start. The upgraded node says so, and becomes ready when that member returns.
-func TestTheSwitchWaitsForAMemberThatAnOldLeaderMisses(t *testing.T) {
+// Two nodes of one build switch the format while the third node is down. That node then starts with
+// the other build, on its directory of the old format, and must reach the same state.
+func TestANodeFollowsTheSwitchOfTheOtherBuild(t *testing.T) {
 	t.Parallel()
-	old, archive := buildRelease(t, newestRelease), archiveOfFormat(3)
-	m := newStored(t, archive, "etcd-raft")
-	// The follower misses a write, so it can't become the leader and make the switch itself.
-	const leader, follower = 1, 3
-	m.run(leader, old)
-	m.run(2, old)
-	m.put(leader, "key-before", "1")
-	m.has("key-before", "1", leader)
-	m.stop(2)
-	m.stop(leader)
+	old := buildRelease(t, newestRelease)
+	for name, b := range map[string]struct{ majority, late string }{
+		"old leader": {old, binary}, "new leader": {binary, old},
+	} {
+		for _, format := range oldFormats {
+			t.Run(fmt.Sprintf("%s, format %d", name, format), func(t *testing.T) {
+				t.Parallel()
+				archive := archiveOfFormat(format)
+				m := newStored(t, archive, "etcd-raft")
+				m.run(1, b.majority)
+				m.run(2, b.majority)
+				m.awaitReady(1)
+				require.Equal(t, 4, m.health(1).Format)
+				m.put(1, "key-meanwhile", "1")
 
-	m.run(leader, old)
-	m.run(follower, binary)
-	const reason = "start node 2 with this build, or upgrade the leader"
-	eventually(t, "the node logs why it waits", func() bool { return strings.Contains(m.log(follower), reason) })
-	eventually(t, "/readyz says why", func() bool { return strings.Contains(m.fetch(follower, "/readyz"), reason) })
-	require.False(t, isOK(m.url(follower, "/readyz")))
-	m.put(leader, "key-meanwhile", "2") // the waiting node's acknowledgement counts
-	require.Equal(t, 3, m.health(leader).Format)
-
-	m.run(2, old)
-	m.requireStoredState(archive)
-	m.has("key-meanwhile", "2", 1, 2, 3)
+				m.run(3, b.late)
+				m.requireStoredState(archive)
+				m.has("key-meanwhile", "1", 1, 2, 3)
+			})
+		}
+	}
 }

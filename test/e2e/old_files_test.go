@@ -22,12 +22,14 @@ import (
 //	chaos-plan.yaml           with every kind of fault
 //	etcd-raft/1 to 3          the data directories of a cluster, each with a snapshot and a log
 //	etcd-raft/backup          of that cluster
+//	etcd-raft/restored/1 to 3 restored from that backup and never started, from ba2f9cc3 on
 //	raft-core/                the same for that engine, if the release has it
 //	up/                       a directory of `lockstep up`, from 1a3e400c on
 //
 // The clusters have open sessions and changed limits from 1a3e400c on. Next to each archive is a
-// file with the answers that 1a3e400c gave for its clusters and backups; see package stored. The
-// module of raft-core has the test for that engine's files.
+// file with the answers that the release gave for its clusters and backups; see package stored.
+// 1a3e400c gave the answers for all earlier releases. The module of raft-core has the test for that
+// engine's files.
 func archiveOf(commit string) string { return filepath.Join("testdata", "releases", commit[:8]+".zip") }
 
 // oldFormats are the formats that a cluster can only have from an earlier build.
@@ -49,9 +51,9 @@ func unpack(t *testing.T, archive string) string {
 	return dir
 }
 
-// newStored returns the stopped cluster that an archive has for an engine.
-func newStored(t *testing.T, archive, engine string) *mixed {
-	dir := filepath.Join(unpack(t, archive), engine)
+// newStored returns the stopped cluster in a part of an archive, such as "etcd-raft".
+func newStored(t *testing.T, archive, part string) *mixed {
+	dir := filepath.Join(unpack(t, archive), part)
 	m := newMixed(t)
 	m.dir = dir
 	return m
@@ -62,7 +64,7 @@ func newStored(t *testing.T, archive, engine string) *mixed {
 func TestClustersOfEarlierReleasesOpen(t *testing.T) {
 	t.Parallel()
 	var archives []string
-	for _, commit := range short.Pick([]string{newestRelease}, releases) {
+	for _, commit := range short.Pick(lastTwo(releases), releases) {
 		archives = append(archives, archiveOf(commit))
 	}
 	for _, format := range short.Pick([]int{2}, oldFormats) {
@@ -85,6 +87,24 @@ func TestClustersOfEarlierReleasesOpen(t *testing.T) {
 	}
 }
 
+// A release has restored a backup, and this build makes the first start. The cluster begins at the
+// revision for the time of that restore, however long ago that was.
+func TestRestoredDirectoriesOfEarlierReleasesStart(t *testing.T) {
+	t.Parallel()
+	all := releasesFrom("ba2f9cc3")
+	for _, commit := range short.Pick(lastTwo(all), all) {
+		t.Run(commit[:8], func(t *testing.T) {
+			t.Parallel()
+			archive := archiveOf(commit)
+			m := newStored(t, archive, "etcd-raft/restored")
+			stored.RequireUnstarted(t, m.dir)
+			m.runAll(binary)
+			require.Equal(t, stored.Recorded(t, archive, "etcd-raft/restored"), m.ask())
+			m.requireWorks()
+		})
+	}
+}
+
 // requireState requires that the nodes switch to format 4 without a request, give the recorded
 // answers, and accept a write.
 func (m *mixed) requireState(recorded stored.Answers) {
@@ -93,7 +113,13 @@ func (m *mixed) requireState(recorded stored.Answers) {
 		m.awaitReady(id)
 		require.Equal(m.t, 4, m.health(id).Format, "node %d is ready", id)
 	}
-	require.Equal(m.t, recorded.Switched(), m.ask())
+	require.Equal(m.t, recorded.Switched(), m.ask().WithoutClock())
+	m.requireWorks()
+}
+
+// requireWorks requires that the nodes accept a write, and have logged no error.
+func (m *mixed) requireWorks() {
+	m.t.Helper()
 	m.put(1, "written", "1")
 	m.has("written", "1", 1, 2, 3)
 	for id := 1; id <= 3; id++ {
@@ -120,16 +146,22 @@ func (m *mixed) restoreAll(binary string) {
 	}
 }
 
-func TestUpOpensTheDirectoryOfTheNewestRelease(t *testing.T) {
+func TestUpOpensTheDirectoriesOfEarlierReleases(t *testing.T) {
 	t.Parallel()
-	archive := archiveOf(newestRelease)
-	c := start(t, testcluster.Options{Nodes: 3, Dir: filepath.Join(unpack(t, archive), "up")})
-	require.Equal(t, stored.Recorded(t, archive, "up"), stored.Ask(t, strings.Split(endpoints(c), ",")...))
+	all := releasesFrom("1a3e400c")
+	for _, commit := range short.Pick(lastTwo(all), all) {
+		t.Run(commit[:8], func(t *testing.T) {
+			t.Parallel()
+			archive := archiveOf(commit)
+			c := start(t, testcluster.Options{Nodes: 3, Dir: filepath.Join(unpack(t, archive), "up")})
+			require.Equal(t, stored.Recorded(t, archive, "up"), stored.Ask(t, strings.Split(endpoints(c), ",")...))
+		})
+	}
 }
 
 func TestHistoriesAndPlansOfEarlierReleasesOpen(t *testing.T) {
 	t.Parallel()
-	for _, commit := range short.Pick([]string{newestRelease}, releases) {
+	for _, commit := range short.Pick(lastTwo(releases), releases) {
 		t.Run(commit[:8], func(t *testing.T) {
 			t.Parallel()
 			dir := unpack(t, archiveOf(commit))

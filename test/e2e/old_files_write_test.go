@@ -79,7 +79,12 @@ func recordAnswers(t *testing.T, archive string) {
 		parts[engine] = m.ask()
 		m.restoreAll(old)
 		m.runAll(old)
-		parts[engine+"/backup"] = m.ask()
+		parts[engine+"/backup"] = m.ask().WithoutClock()
+		if part := engine + "/restored"; isStored(filepath.Join(dir, part)) {
+			m := newStored(t, archive, part)
+			m.runAll(old)
+			parts[part] = m.ask()
+		}
 	}
 	if up := filepath.Join(dir, "up"); isStored(up) {
 		parts["up"] = stored.Ask(t, strings.Split(endpoints(startUp(t, buildRelease(t, newestRelease), up)), ",")...)
@@ -113,8 +118,10 @@ func writeRelease(t *testing.T, commit, dir string) {
 	}
 	writeFile(t, dir, "chaos-plan.yaml", mustRun(t, old, "chaos", "plan", "--seed", "1", "--for", "10m"))
 
-	writeCluster(t, old, 4, filepath.Join(dir, "etcd-raft"))
-	writeCluster(t, buildRaftCore(t, commit), 4, filepath.Join(dir, "raft-core"))
+	for engine, old := range map[string]string{"etcd-raft": old, "raft-core": buildRaftCore(t, commit)} {
+		writeCluster(t, old, 4, filepath.Join(dir, engine))
+		writeRestored(t, old, filepath.Join(dir, engine, "backup"), filepath.Join(dir, engine, "restored"))
+	}
 
 	up := startUp(t, old, filepath.Join(dir, "up"))
 	for _, prefix := range []string{"snapshot-", "log-"} {
@@ -171,6 +178,19 @@ func writeCluster(t *testing.T, old string, format int, dir string) {
 		m.stop(id)
 		require.NoError(t, os.Remove(m.logFile(id)))
 	}
+}
+
+// writeRestored lets a release's binary restore a backup for three nodes in dir. It starts no node.
+func writeRestored(t *testing.T, old, backup, dir string) {
+	m := newMixed(t)
+	m.dir = dir
+	require.NoError(t, os.Mkdir(dir, 0o700))
+	for id := 1; id <= 3; id++ {
+		restore := exec.CommandContext(within(t), old, append([]string{"restore", backup}, m.settings(id)...)...)
+		restore.Env = append(os.Environ(), smallFiles...)
+		output(t, restore)
+	}
+	stored.RequireUnstarted(t, dir)
 }
 
 // writeEachKind makes each kind of write that a format has. A cluster of c84084d7 begins at format

@@ -3,6 +3,8 @@ package e2e
 import (
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 )
 
@@ -17,10 +19,20 @@ var releases = []string{
 	"90b4dec070fae61f289fac43075f66f6824f3200",
 	"1fae8d90802b19354920b68d2a2aa90fe004bd0b",
 	"1a3e400cf9634129cbd0a5e3ef87a69cb718daf3",
+	"ba2f9cc35a98dc53141d1775ba2e7bbddd8918ba",
 }
 
 // newestRelease can share a cluster with this build. It is the only one that the tests build.
 var newestRelease = releases[len(releases)-1]
+
+// releasesFrom returns the release whose hash begins with prefix, and all later releases.
+func releasesFrom(prefix string) []string {
+	return releases[slices.IndexFunc(releases, func(commit string) bool { return strings.HasPrefix(commit, prefix) }):]
+}
+
+// lastTwo returns the releases whose files `make test` opens. The newest alone would show little
+// as long as it writes the same files as this build.
+func lastTwo(commits []string) []string { return commits[max(0, len(commits)-2):] }
 
 // buildRelease builds a commit from the repository's own history.
 func buildRelease(t *testing.T, commit string) string {

@@ -106,7 +106,15 @@ func TestUpgradeFromTheNewestReleaseUnderLoad(t *testing.T) {
 	m.replace(3, binary)
 	requireHealthy()
 
-	// It also runs on the directories of the new build's restore, once they have started.
+	// It makes the first start on directories that the new build has restored.
+	m.restoreAll(binary)
+	m.run(1, old)
+	m.run(2, old)
+	m.run(3, binary)
+	m.put(1, "restored", "1")
+	requireHealthy()
+
+	// It also runs on such directories after the new build has made the first start.
 	m.restoreAll(binary)
 	m.runAll(binary)
 	m.put(1, "restored", "2")
@@ -133,41 +141,47 @@ func (m *mixed) awaitSnapshots(nodes ...int) {
 	}
 }
 
-// A cluster with TLS and anonymous clients gets its consent as a variable that the old build
-// ignores. It is then upgraded node by node, and taken back. Node 2 uses direct links.
-func TestUpgradeWithAnonymousClients(t *testing.T) {
+// A cluster with TLS is upgraded node by node, and taken back, without a change of its settings.
+// Node 2 uses direct links and the old build's example configuration, and the other nodes use gRPC
+// links and the new build's example.
+func TestUpgradeWithTLS(t *testing.T) {
 	t.Parallel()
 	old := buildRelease(t, newestRelease)
-	m := newMixed(t)
-	certs, example := filepath.Join(m.dir, "certs"), filepath.Join(m.dir, "example.yaml")
-	mustRun(t, old, "certs", "--dir", certs, "--cluster", "example")
-	require.NoError(t, os.WriteFile(example, []byte(mustRun(t, binary, "config", "example")), 0o600))
-	m.env = []string{"LOCKSTEP_TLS_CA=" + filepath.Join(certs, "ca.pem")}
-	env := func(id int) []string {
-		return []string{"LOCKSTEP_CONFIG=" + example, "LOCKSTEP_ETCD_ADDRESS=0.0.0.0:0",
-			"LOCKSTEP_PEER_TRANSPORT=" + []string{"direct", "grpc"}[id%2],
-			fmt.Sprintf("LOCKSTEP_TLS_CERTIFICATE=%s/node-%d.pem", certs, id),
-			fmt.Sprintf("LOCKSTEP_TLS_KEY=%s/node-%d-key.pem", certs, id)}
-	}
-	for id := 1; id <= 3; id++ {
-		m.run(id, old, env(id)...)
-	}
-	m.put(1, "before", "1")
+	for _, clients := range []string{"anonymous clients", "client certificates"} {
+		t.Run(clients, func(t *testing.T) {
+			t.Parallel()
+			m := newMixed(t)
+			certs := filepath.Join(m.dir, "certs")
+			mustRun(t, old, "certs", "--dir", certs, "--cluster", "example")
+			examples := []string{writeFile(t, m.dir, "old.yaml", mustRun(t, old, "config", "example")),
+				writeFile(t, m.dir, "new.yaml", mustRun(t, binary, "config", "example"))}
+			m.env = []string{"LOCKSTEP_TLS_CA=" + filepath.Join(certs, "ca.pem")}
+			access := "LOCKSTEP_SERVER_ALLOW_ANONYMOUS=true"
+			if clients == "client certificates" {
+				access = "LOCKSTEP_TLS_CLIENT_CERTIFICATES=required"
+				m.env = append(m.env, "LOCKSTEP_TLS_CERTIFICATE="+filepath.Join(certs, "client.pem"),
+					"LOCKSTEP_TLS_KEY="+filepath.Join(certs, "client-key.pem"))
+			}
+			env := func(id int) []string {
+				return []string{access, "LOCKSTEP_CONFIG=" + examples[id%2], "LOCKSTEP_ETCD_ADDRESS=0.0.0.0:0",
+					"LOCKSTEP_PEER_TRANSPORT=" + []string{"direct", "grpc"}[id%2],
+					fmt.Sprintf("LOCKSTEP_TLS_CERTIFICATE=%s/node-%d.pem", certs, id),
+					fmt.Sprintf("LOCKSTEP_TLS_KEY=%s/node-%d-key.pem", certs, id)}
+			}
+			for id := 1; id <= 3; id++ {
+				m.run(id, old, env(id)...)
+			}
+			m.put(1, "before", "1")
 
-	m.stop(1)
-	m.run(1, binary, env(1)...)
-	require.Error(t, m.nodes[0].Wait())
-	require.Equal(t, 64, m.nodes[0].ProcessState.ExitCode())
-	require.Contains(t, m.log(1), "server.allow-anonymous")
-
-	m.env = append(m.env, "OPTIONAL_LOCKSTEP_SERVER_ALLOW_ANONYMOUS=true")
-	for step, build := range []string{binary, old} {
-		for id := 1; id <= 3; id++ {
-			m.stop(id)
-			m.run(id, build, env(id)...)
-			m.put(id, "k", fmt.Sprint(step, id))
-			m.has("k", fmt.Sprint(step, id), 1, 2, 3)
-		}
-		m.has("before", "1", 1, 2, 3)
+			for step, build := range []string{binary, old} {
+				for id := 1; id <= 3; id++ {
+					m.stop(id)
+					m.run(id, build, env(id)...)
+					m.put(id, "k", fmt.Sprint(step, id))
+					m.has("k", fmt.Sprint(step, id), 1, 2, 3)
+				}
+				m.has("before", "1", 1, 2, 3)
+			}
+		})
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -49,6 +50,17 @@ func Recorded(t testing.TB, archive, part string) Answers {
 	return parts[part]
 }
 
+// RequireUnstarted requires that the directories 1 to 3 in dir were restored, and have not started
+// since. Only such a directory has an identity file of format 2.
+func RequireUnstarted(t testing.TB, dir string) {
+	t.Helper()
+	for id := 1; id <= 3; id++ {
+		identity, err := os.ReadFile(filepath.Join(dir, fmt.Sprint(id), "IDENTITY"))
+		require.NoError(t, err)
+		require.Regexp(t, `(?s)^lockstep identity 2\npending .*\nformed false\n`, string(identity))
+	}
+}
+
 // Switched returns the answers that the same cluster must give after its switch to format 4. Apart
 // from the format, only one differs: a cluster of format 1 had no history, and gets the default
 // spare bytes for it. A cluster of format 2 or 3 gets none, since an operator may have chosen its
@@ -62,12 +74,26 @@ func (a Answers) Switched() Answers {
 	return want
 }
 
-// Restored returns the answers that must replace those of a restored backup. The release added a
-// constant to the revision and the session ids, where this build takes both from the clock.
+// Restored returns what WithoutClock must return for a backup with these recorded answers, once
+// this build has restored it. 1a3e400c added a constant to the revision and the session ids, where
+// later builds take both from the clock.
 func (a Answers) Restored() Answers {
 	want := maps.Clone(a)
 	want["revision"], want["next session"] = byClock, "the revision + 1"
 	return want
+}
+
+// WithoutClock returns the answers of a cluster that a test has just restored, in a form that is
+// the same for each run. The answers of a cluster that was never restored are unchanged. Don't use
+// it for an archive's restored directories, whose revision is fixed and is recent only for an hour.
+func (a Answers) WithoutClock() Answers {
+	got := maps.Clone(a)
+	revision, _ := strconv.ParseUint(a["revision"], 10, 64)
+	next, _ := strconv.ParseUint(a["next session"], 10, 64)
+	if isByClock(revision) {
+		got["revision"], got["next session"] = byClock, fmt.Sprint("the revision + ", next-revision)
+	}
+	return got
 }
 
 // byClock replaces a revision for which isByClock is true.
@@ -101,11 +127,7 @@ func Ask(t testing.TB, addresses ...string) Answers {
 		require.Equal(t, first, answers, "%s and %s differ", addresses[0], address)
 	}
 	// A session must not get the id of one that was closed.
-	next := connect(t, addresses[0]).openSession("next")
-	first["next session"] = fmt.Sprint(next)
-	if revision, _ := strconv.ParseUint(first["revision"], 10, 64); isByClock(revision) {
-		first["revision"], first["next session"] = byClock, fmt.Sprint("the revision + ", next-revision)
-	}
+	first["next session"] = fmt.Sprint(connect(t, addresses[0]).openSession("next"))
 	return first
 }
 

@@ -41,7 +41,32 @@ func TestFilesOfEarlierReleasesOpen(t *testing.T) {
 				c.run(0, raftCore, "restore backup"+c.flags(n))
 			}
 			c.start(raftCore, "", 1, 2, 3)
-			assert.Equal(t, stored.Recorded(t, name, "raft-core/backup").Restored(), c.ask())
+			assert.Equal(t, stored.Recorded(t, name, "raft-core/backup").Restored(), c.ask().WithoutClock())
+		})
+	}
+	require.NotZero(t, tested)
+}
+
+// A release has restored a backup, and this build makes the first start. The cluster begins at the
+// revision for the time of that restore, however long ago that was.
+func TestRestoredDirectoriesOfEarlierReleasesStart(t *testing.T) {
+	t.Parallel()
+	const part = "raft-core/restored"
+	tested := 0
+	for _, name := range must(filepath.Glob("../../../test/e2e/testdata/releases/*.zip")) {
+		archive := must(zip.OpenReader(name))
+		t.Cleanup(func() { archive.Close() })
+		if _, err := fs.Stat(archive, part); err != nil {
+			continue // the release is older than ba2f9cc3
+		}
+		tested++
+		t.Run(filepath.Base(name), func(t *testing.T) {
+			c := newCluster(t)
+			require.NoError(t, os.CopyFS(c.dir, must(fs.Sub(archive, part))))
+			stored.RequireUnstarted(t, c.dir)
+			c.start(raftCore, "", 1, 2, 3)
+			assert.Equal(t, stored.Recorded(t, name, part), c.ask())
+			c.run(0, raftCore, "kv put new 1 --timeout 30s"+c.endpoint(1))
 		})
 	}
 	require.NotZero(t, tested)
@@ -63,7 +88,7 @@ func TestARestoredClusterSwitchesTheFormat(t *testing.T) {
 			c.start(raftCore, "", 1, 2, 3)
 			c.stop(syscall.SIGKILL, 1, 2, 3) // the next start replays the switch
 			c.start(raftCore, "", 1, 2, 3)
-			assert.Equal(t, stored.Recorded(t, name, "etcd-raft/backup").Restored().Switched(), c.ask())
+			assert.Equal(t, stored.Recorded(t, name, "etcd-raft/backup").Restored().Switched(), c.ask().WithoutClock())
 		})
 	}
 }
