@@ -279,6 +279,9 @@ func (n *Node) onChangeMember(id uint64, requested *MemberChange) {
 		(c.Kind == AddLearner || c.Kind == Replace && !member.IsBeingReplaced()) && n.members.Full() != "":
 		n.refuse(id, ReasonMembership)
 		return
+	case c.Kind == Promote && n.config.FoundsAlone:
+		n.refuse(id, ReasonFoundsAlone)
+		return
 	case c.Kind == Promote && !n.canPromoteLearner(c.Member.ID):
 		n.refuse(id, ReasonBehind)
 		return
@@ -405,12 +408,7 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 		n.fail(err)
 		return
 	}
-	cc := &raftpb.ConfChangeV2{}
-	if err := proto.Unmarshal(e.GetData(), cc); err != nil {
-		n.fail(fmt.Errorf("cluster: entry %d: %w", e.GetIndex(), err))
-		return
-	}
-	origin, change, err := decodeChange(cc.GetContext())
+	origin, change, err := decodeChangeEntry(e)
 	if err != nil {
 		n.fail(fmt.Errorf("cluster: entry %d: %w", e.GetIndex(), err))
 		return
@@ -419,7 +417,7 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 	valid := n.members.check(&change) == ""
 	// Rebuild raft's change from the MemberChange instead of trusting the copy in the entry,
 	// because raft panics on an impossible change.
-	cc = change.confChange(nil)
+	cc := change.confChange(nil)
 	if !valid { // raft treats a change of node 0 as a no-op
 		cc.Changes = []*raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeUpdateNode.Enum(), NodeId: new(uint64(0))}}
 	}
@@ -434,6 +432,30 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 		n.assertMembers(e.GetIndex())
 	}
 	n.settleChange(origin, valid)
+}
+
+func decodeChangeEntry(e *raftpb.Entry) (changeOrigin, MemberChange, error) {
+	cc := &raftpb.ConfChangeV2{}
+	if err := proto.Unmarshal(e.GetData(), cc); err != nil {
+		return changeOrigin{}, MemberChange{}, err
+	}
+	return decodeChange(cc.GetContext())
+}
+
+// LoggedMembership returns the membership that results from all changes in the log. New applies
+// none of them, so the Status of a node that has just started has the members of its snapshot.
+func (n *Node) LoggedMembership() Membership {
+	m := n.members.clone()
+	for _, e := range n.log.entries {
+		if e.GetIndex() <= n.machine.Applied() || e.GetType() != raftpb.EntryConfChangeV2 {
+			continue
+		}
+		// An entry that can't be decoded stops the node when it is applied.
+		if _, change, err := decodeChangeEntry(e); err == nil && m.check(&change) == "" {
+			m.apply(&change)
+		}
+	}
+	return m
 }
 
 // changeOrigin identifies the request that caused a membership change: the proposing node's id, its

@@ -50,6 +50,7 @@ const (
 	// ReasonConnectionLost means that the connection broke over which a request was forwarded. The
 	// outcome is Unknown. Only drivers report it.
 	ReasonConnectionLost
+	ReasonFoundsAlone // refuses a promotion; see Config.FoundsAlone
 
 	nodeReasonsEnd = 18 // the first number that is shared with package outcome
 
@@ -83,6 +84,7 @@ var nodeReasons = [nodeReasonsEnd]struct {
 	ReasonBehind:         {"the learner has not caught up", outcome.ReasonLearnerBehind, ""},
 	ReasonQuorum:         {"too few of the other members answer", outcome.ReasonQuorumAtRisk, ""},
 	ReasonConnectionLost: {"the connection to the leader was lost", outcome.ReasonNoLeader, "connection_lost"},
+	ReasonFoundsAlone:    {"the leader's settings would found a cluster alone", outcome.ReasonMembership, ""},
 }
 
 // String returns the reason in words, for logs and messages.

@@ -11,7 +11,7 @@ import (
 func TestReasonsKeepNumbersAndLabels(t *testing.T) {
 	for number, label := range []string{"none", "not_leader", "no_leader", "overloaded", "data_full", "disk_full",
 		"invalid", "superseded", "transferring", "expired", "snapshot_skipped", "membership", "stopping", "canceled",
-		"learner_behind", "quorum_at_risk", "connection_lost", "reason_17", "unauthenticated", "permission_denied"} {
+		"learner_behind", "quorum_at_risk", "connection_lost", "membership", "unauthenticated", "permission_denied"} {
 		require.Equal(t, label, Reason(number).Label())
 	}
 	require.Equal(t, "reason_200", Reason(200).Label())
@@ -24,7 +24,7 @@ func TestReasonsKeepNumbersAndLabels(t *testing.T) {
 func TestReasonsForClients(t *testing.T) {
 	require.Equal(t, outcome.ReasonPermissionDenied, Reason(outcome.ReasonPermissionDenied).ForClient())
 	require.Equal(t, "permission denied", Reason(outcome.ReasonPermissionDenied).String())
-	for _, r := range []Reason{ReasonNone, 17, ReasonTransferring, 120, 200} {
+	for _, r := range []Reason{ReasonNone, ReasonTransferring, 120, 200} {
 		require.Equal(t, outcome.ReasonNoLeader, r.ForClient())
 	}
 }

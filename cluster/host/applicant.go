@@ -178,6 +178,9 @@ func (h *Host) waitReason() string {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	text := fmt.Sprintf("its state is %v: %s", a.cause, a.rules.Waiting())
+	if isGrownFounder(&h.config) && a.cause == peering.CauseAbsent {
+		text += grownFounderAdvice
+	}
 	if len(a.failures) > 0 {
 		text += " (" + strings.Join(a.failures, "; ") + ")"
 	}

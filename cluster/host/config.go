@@ -3,7 +3,8 @@ package host
 import "github.com/lockstepdb/lockstep/cluster/host/internal/config"
 
 // Config is the configuration of one node. Start with Default, set Node and DataDir, and pass the
-// result to Open. Its methods are Validate, WithinMemory, AuthenticatesClients and ToSelf.
+// result to Open. Its methods are Validate, ValidateStorage, WithinMemory, AuthenticatesClients and
+// ToSelf.
 //
 // The fields and methods of Config and of the other aliases in this package are documented at the
 // types of the same name in package [config]:

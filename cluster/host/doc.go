@@ -91,10 +91,11 @@
 //
 // A node that loses its directory before any node has formed is refused as well. In that case
 // nothing was ever served, so the operator can clear the directories of all founding nodes. A
-// cluster of one node forms immediately. If all founding nodes lose their directories, they found a
-// new cluster, unless storage.MarkLost has marked one or a member that joined later dials them
-// first. With Config.AutoReplace they listen for such a member for peering.FoundingWaitNanos. If
-// one dials them later, peering.Identity.OnRefusal decides whether they stop.
+// cluster of one node forms immediately, so its settings must change before it gets a second voter
+// (lone_founder.go). If all founding nodes lose their directories, they found a new cluster, unless
+// storage.MarkLost has marked one or a member that joined later dials them first. With
+// Config.AutoReplace they listen for such a member for peering.FoundingWaitNanos. If one dials them
+// later, peering.Identity.OnRefusal decides whether they stop.
 //
 // # Replacement
 //

@@ -19,8 +19,7 @@ type ignoredPeers struct {
 
 // checkLoneFounder refuses other nodes in the setting peers of a node that has always been its
 // cluster's only member. Nodes that have each run alone would otherwise serve as separate clusters
-// at the addresses of one. m is the membership after the replay, which includes every change that
-// the node has ever applied.
+// at the addresses of one. m is the membership after all changes in the log.
 func (p *ignoredPeers) checkLoneFounder(founding, m *cluster.Membership) error {
 	numbers := peering.IgnoredPeers(p.configured, m)
 	if len(founding.Members) != 1 || len(m.Members) != 1 || len(m.Removed) > 0 || len(numbers) == 0 {

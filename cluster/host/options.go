@@ -44,6 +44,7 @@ func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 		TailEntries: c.Raft.TailEntries, TailBytes: uint64(c.Raft.TailBytes),
 		DataBytesMax: int64(c.KV.DataBytesMax),
 		LeaseReads:   c.Raft.LeaseReads, LeaseDriftNanos: int64(c.Raft.LeaseDrift),
+		FoundsAlone:     foundsAlone(c),
 		IgnoreSlowNodes: c.Raft.IgnoreSlowNodes || !linked.Has(engine.LeaderTransfer),
 		Logger:          raftLogger{h.log},
 		Machine:         machineOptions(c), Limits: clusterLimits(c),

@@ -161,11 +161,11 @@ func TestWhatCallsForAReplacement(t *testing.T) {
 func TestAMarkedDirectoryNeverFounds(t *testing.T) {
 	disk, want := vfs.NewMem(), storage.Identity{Cluster: "c", Node: 3, Instance: cluster.Instance{3}}
 	require.NoError(t, storage.MarkLost(disk, "/d"))
-	_, err := PrepareDirectory(disk, "/d", want)
+	_, err := PrepareDirectory(disk, "/d", want, false)
 	require.Equal(t, CauseAbsent, Classify(err, nil))
 
 	require.NoError(t, storage.Create(disk, "/d", newApplicant(CauseAbsent, true).Identity()))
-	created, err := PrepareDirectory(disk, "/d", want)
+	created, err := PrepareDirectory(disk, "/d", want, false)
 	require.NoError(t, err, "a successor starts with its predecessor's configuration")
 	require.False(t, created)
 }

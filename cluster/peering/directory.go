@@ -12,10 +12,12 @@ import (
 )
 
 // PrepareDirectory creates the data directory dir with the identity want if there is none, and
-// otherwise verifies that the node may use it. It returns a *LostDirectoryError if the node would
-// found a cluster although storage.MarkLost has marked the directory, and a cluster.Contradiction
-// if the node has stopped because of an earlier cluster. It refuses an unfinished restore.
-func PrepareDirectory(fsys vfs.FS, dir string, want storage.Identity) (created bool, err error) {
+// otherwise verifies that the node may use it. It returns a cluster.Contradiction if the node has
+// stopped because of an earlier cluster, and refuses an unfinished restore.
+//
+// It returns a *LostDirectoryError if the node would found an empty cluster although it has been a
+// member: storage.MarkLost has marked the directory, or the settings say so, which wasMember reports.
+func PrepareDirectory(fsys vfs.FS, dir string, want storage.Identity, wasMember bool) (created bool, err error) {
 	found, err := storage.Inspect(fsys, dir)
 	absent := errors.Is(err, fs.ErrNotExist)
 	switch {
@@ -39,7 +41,7 @@ func PrepareDirectory(fsys vfs.FS, dir string, want storage.Identity) (created b
 		switch lost, err := storage.IsMarkedLost(fsys, dir); {
 		case err != nil:
 			return false, fmt.Errorf("data directory %s: %w", dir, err)
-		case lost:
+		case lost || wasMember:
 			return false, &LostDirectoryError{Dir: dir, Node: want.Node}
 		}
 	}

@@ -16,11 +16,11 @@ func TestAnUnfinishedRestoreIsNotReplaced(t *testing.T) {
 	require.NoError(t, storage.Create(disk, "/d", want))
 	require.NoError(t, storage.MarkLost(disk, "/d"))
 	require.ErrorIs(t, storage.GuardRestore(disk, "/d", func(vfs.FS) error {
-		_, err := PrepareDirectory(disk, "/d", want)
+		_, err := PrepareDirectory(disk, "/d", want, false)
 		require.ErrorAs(t, err, new(*storage.UnfinishedRestoreError))
 		require.Equal(t, CauseNone, Classify(err, nil))
 		return io.ErrUnexpectedEOF
 	}), io.ErrUnexpectedEOF)
-	_, err := PrepareDirectory(disk, "/d", want)
-	require.Equal(t, CauseAbsent, Classify(err, nil), "a restore that refuses its input changes nothing")
+	_, err := PrepareDirectory(disk, "/d", want, false)
+	require.ErrorAs(t, err, new(*storage.UnfinishedRestoreError), "a restore that fails keeps its mark")
 }

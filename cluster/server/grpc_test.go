@@ -444,7 +444,7 @@ func TestReflection(t *testing.T) {
 // promise no effect.
 func TestFailuresAreConsistent(t *testing.T) {
 	seen := map[string]bool{}
-	for r := cluster.ReasonNone; r <= cluster.ReasonConnectionLost; r++ {
+	for r := cluster.ReasonNone; r <= cluster.ReasonFoundsAlone; r++ {
 		f := service.FailureOf(&cluster.Reply{Outcome: cluster.Refused, Reason: r})
 		require.Equal(t, service.EffectNone, f.Effect, r)
 		require.NotEqual(t, codes.Aborted, f.Code, r)

@@ -84,7 +84,7 @@ func pathsBelow(t *testing.T, dir string) (paths []string) {
 	return paths
 }
 
-func TestARestoreThatRefusesItsInputChangesNothing(t *testing.T) {
+func TestAFailedRestoreMarksEveryDirectoryWithoutData(t *testing.T) {
 	t.Parallel()
 	fsys := vfs.OS()
 	used := func(dir string) error {
@@ -102,7 +102,10 @@ func TestARestoreThatRefusesItsInputChangesNothing(t *testing.T) {
 		"mount point": {func(dir string) error { return os.MkdirAll(dir+"/lost+found", 0o700) }, true},
 		"interrupted": {func(dir string) error { return fsys.MkdirAll(path.Join(dir, logDir, restoreMarker)) }, true},
 		"lost":        {lost, true},
-		"unformed":    {func(dir string) error { return Create(fsys, dir, foundingIdentity) }, false},
+		"unformed":    {func(dir string) error { return Create(fsys, dir, foundingIdentity) }, true},
+		"restored": {func(dir string) error {
+			return Restore(fsys, dir, restoredIdentity, restoredMark, writeRestored)
+		}, false},
 		"used":        {used, false},
 		"no identity": {noIdentity, false},
 	} {
@@ -122,7 +125,11 @@ func TestARestoreThatRefusesItsInputChangesNothing(t *testing.T) {
 				return io.ErrUnexpectedEOF
 			})
 			require.ErrorIs(t, err, io.ErrUnexpectedEOF)
-			require.Equal(t, before, pathsBelow(t, top))
+			if c.marked {
+				require.ErrorAs(t, CheckRestoreFinished(fsys, dir), new(*UnfinishedRestoreError))
+			} else {
+				require.Equal(t, before, pathsBelow(t, top))
+			}
 		})
 	}
 }

@@ -366,3 +366,32 @@ func TestTheStepsOfThePage(t *testing.T) {
 		}
 	}
 }
+
+// The chart lists only the initial node as a peer, so LOCKSTEP_JOINED must keep that node from
+// founding a second cluster. This test is not parallel, like the one of restores.
+func TestAClusterGrowsFromOneNode(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it builds and runs real nodes; leave -short out")
+	}
+	o := &operator{kube: newKube(t)}
+	require.NoError(t, o.helm("image.tag=v0.1.0,nodes=1"))
+	o.eventually("the cluster serves", o.settled)
+	lockstep := func(args string) { o.do(strings.Fields("k exec lockstep-1 -- /lockstep "+args), "") }
+	add := func(n int) string { return fmt.Sprintf("member add %d --peer %s:16801", n, o.address(n)) }
+	lockstep("kv put key value --timeout 1m")
+	require.NoError(t, o.helm("joined=2"))
+	var out bytes.Buffer
+	require.Error(t, o.run(t.Context(), o.pod(1), &out, strings.Fields(add(2))...))
+	require.Contains(t, out.String(), "in Kubernetes, only delete its pod")
+
+	o.do(strings.Fields("k delete pod lockstep-1"), "")
+	o.eventually("the pod is back", func() bool { return o.pods[1] != nil && o.pods[1].ready })
+	lockstep(add(2))
+	lockstep(add(3))
+	o.checkVoters("growth")
+
+	o.loseVolume(1)
+	o.eventually("the node is replaced", o.settled)
+	o.checkVoters("replacement")
+	lockstep("kv get key --timeout 1m")
+}

@@ -6,6 +6,7 @@ allowAllPods: false
 nodes: 3
 
 # The number of nodes that joined later. docs/deployment-kubernetes.md shows how to add one.
+# With nodes: 1, it must be 0 at the first installation.
 joined: 0
 
 # Whether a node whose volume is lost or damaged is replaced without a command: true or false. If

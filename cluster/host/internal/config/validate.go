@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
 	"net"
 	"net/url"
@@ -28,15 +29,14 @@ func (e *ConfigError) Error() string {
 // Validate checks the entire configuration and returns the first *ConfigError. It checks everything
 // that can be checked without accessing files or sockets.
 func (c *Config) Validate() error {
-	for _, check := range []func() error{
-		c.validateIdentity, c.validateTLS, c.validateAddresses, c.validatePeers, c.validateLog, c.validateNumbers,
-		c.validateServer, c.validateTracing, c.validateEngine, c.validateAuthentication,
-	} {
-		if err := check(); err != nil {
-			return err
-		}
-	}
-	return nil
+	return cmp.Or(c.validateIdentity(), c.validateTLS(), c.validateAddresses(), c.validatePeers(), c.validateLog(),
+		c.validateNumbers(), c.validateServer(), c.validateTracing(), c.validateEngine(), c.validateAuthentication())
+}
+
+// ValidateStorage is the part of Validate that the creation of a data directory needs. It omits the
+// settings for serving, which a service may have in its environment and the operator's shell lacks.
+func (c *Config) ValidateStorage() error {
+	return cmp.Or(c.validateIdentity(), c.validatePeers(), c.validateNumbers(), c.validateEngine())
 }
 
 func (c *Config) validateIdentity() error {

@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -9,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
-	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/etcddb"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
@@ -33,23 +31,12 @@ func (r restoration) run(fsys pipeFS, name string) (content host.Content, report
 		return r.process(fsys, name)
 	}
 	// Mark the directory before the input is opened, which may already wait for a pipe.
-	var failure error
-	err = storage.GuardRestore(fsys.FS, r.config.DataDir, func(locked vfs.FS) error {
+	err = guardRestore(r.config.DataDir, func(locked vfs.FS) error {
 		fsys.FS = locked
-		content, report, failure = r.process(fsys, name)
-		if failure == nil || !fsys.isPipe(name) {
-			return failure
-		}
-		// A pipe whose writer was interrupted looks like a damaged backup, so the mark stays.
-		unfinished, marked := errors.AsType[*storage.UnfinishedRestoreError](
-			storage.CheckRestoreFinished(locked, r.config.DataDir))
-		if !marked {
-			return failure
-		}
-		failure = fmt.Errorf("%w. No node starts on %s until a restore succeeds", failure, r.config.DataDir)
-		return unfinished
+		content, report, err = r.process(fsys, name)
+		return err
 	})
-	return content, report, cmp.Or(failure, err)
+	return content, report, err
 }
 
 // process opens the input, and passes it to the function of package host for its kind.
@@ -71,11 +58,6 @@ func (r restoration) process(fsys pipeFS, name string) (content host.Content, _ 
 			content, err = host.Restore(r.config, opened, name, r.again, r.progress)
 		}
 		return content, nil, err
-	}
-	// To restore again the operator moves or deletes the directory, which must not be etcd's.
-	if _, err := os.Stat(r.config.DataDir + "/member/snap"); err == nil {
-		return content, nil, exit.New(exit.Usage, "set data-dir to a new directory", "%s is a data directory of etcd",
-			r.config.DataDir)
 	}
 	var file *os.File
 	if pipe, ok := f.(*pipeFile); ok {

@@ -9,6 +9,7 @@ import (
 	"runtime/debug"
 	"slices"
 
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/admin"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
@@ -53,6 +54,9 @@ func Run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 	c := root
 	if err == nil {
 		c, err = root.ExecuteC()
+	}
+	if err != nil && c.Name() == "restore" {
+		err = admin.MarkFailedRestore(c, line, err)
 	}
 	if errors.Is(err, cli.ErrReaderGone) {
 		return cli.ExitBySIGPIPE(root)

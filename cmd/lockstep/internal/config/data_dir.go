@@ -2,6 +2,7 @@ package config
 
 import (
 	"fmt"
+	"os"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
@@ -28,4 +29,13 @@ func (e Effective) CheckOverriddenDataDir() error {
 	return exit.New(exit.Usage, "move that data there; to start without it, delete data-dir from the file",
 		"the file's data-dir %s %s the data of node %d, but %s selects %s, which has none",
 		e.fileDataDir, has, e.Config.Node, e.Origins["data-dir"].Place, e.Config.DataDir)
+}
+
+// CheckNotEtcdDir refuses etcd's data directory for a new node. A node would serve an empty store
+// there, and to restore again the operator would move or delete etcd's data.
+func CheckNotEtcdDir(dir string) error {
+	if _, err := os.Stat(dir + "/member/snap"); err != nil || isNodeDir(dir) {
+		return nil
+	}
+	return exit.New(exit.Usage, "set data-dir to a new directory", "%s is a data directory of etcd", dir)
 }

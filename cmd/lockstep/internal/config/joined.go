@@ -39,6 +39,7 @@ func parseJoined(text string) (joinedIDs, error) {
 // pods of a Kubernetes StatefulSet share one template, so each pod derives its id from its ordinal.
 // But a pod may replace a removed node, and the id of a removed node can never be used again.
 func (e *Effective) applyJoinedIDs(j joinedIDs) {
+	e.Config.OthersJoined = len(j) > 0
 	for i, p := range e.Config.Peers {
 		if id, ok := j[p.Node]; ok {
 			e.Config.Peers[i].Node = id // the new node keeps the replaced node's address

@@ -34,6 +34,7 @@ func TestNodesThatJoined(t *testing.T) {
 		c := load(test.place, test.joined).Config
 		require.Equal(t, test.node, c.Node, test)
 		require.Equal(t, test.join, c.Join, test)
+		require.Equal(t, test.joined != "", c.OthersJoined, test)
 	}
 	require.Equal(t, host.Peer{Node: 102, Peer: "b:1", HTTP: "b:2"}, load("1", "2=102").Config.Peers[1])
 	require.Equal(t, Origin{Environment, "LOCKSTEP_JOINED"}, load("2", "2=102").Origins["node"])

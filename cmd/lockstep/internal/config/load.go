@@ -203,11 +203,18 @@ func FromCommand(c *cobra.Command) (Effective, error) {
 }
 
 // ValidFromCommand is like FromCommand, but also validates the values and prints warnings. It is
-// for commands that use the data directory.
-func ValidFromCommand(c *cobra.Command) (Effective, error) {
+// for commands that run a node.
+func ValidFromCommand(c *cobra.Command) (Effective, error) { return validated(c, Effective.Validate) }
+
+// StorageFromCommand is ValidFromCommand for a command that only creates a data directory.
+func StorageFromCommand(c *cobra.Command) (Effective, error) {
+	return validated(c, func(e Effective) error { return e.withOrigin(e.Config.ValidateStorage()) })
+}
+
+func validated(c *cobra.Command, validate func(Effective) error) (Effective, error) {
 	e, err := FromCommand(c)
 	if err == nil {
-		err = exit.Wrap(exit.Usage, settingsHint, e.Validate())
+		err = exit.Wrap(exit.Usage, settingsHint, validate(e))
 	}
 	if err != nil {
 		return e, err

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -15,10 +16,11 @@ func defaults() host.Config { return host.Default() }
 // Validate checks the ranges of the values and their consistency. The error is an *Error that names
 // the origin of the wrong value.
 func (e Effective) Validate() error {
-	if err := e.checkSchemes(); err != nil {
-		return err
-	}
-	err := e.Config.Validate()
+	return cmp.Or(e.checkSchemes(), e.withOrigin(e.Config.Validate()))
+}
+
+// withOrigin converts a *host.ConfigError to an *Error that names the origin of the wrong value.
+func (e Effective) withOrigin(err error) error {
 	var wrong *host.ConfigError
 	if !errors.As(err, &wrong) {
 		return err

@@ -44,7 +44,7 @@ replacement, and needs that command only if the directory may hold the only copy
 				e, err = config.WithAbsoluteDataDir(e)
 			}
 			if err == nil {
-				err = cmp.Or(e.CheckOverriddenDataDir(), e.CheckKVStoreData())
+				err = cmp.Or(e.CheckOverriddenDataDir(), e.CheckKVStoreData(), config.CheckNotEtcdDir(e.Config.DataDir))
 			}
 			if err != nil {
 				return err

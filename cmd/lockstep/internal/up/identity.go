@@ -66,7 +66,7 @@ func (p clusterPlan) nodesWithData() (intact []plannedNode) {
 
 // checkMajority returns an error that says what to do if the nodes that still have their data,
 // intact, are too few to replace the others. The cluster must have formed. running says whether
-// those nodes run, so that their data can be saved without starting one.
+// those nodes run.
 func (p clusterPlan) checkMajority(intact []plannedNode, command string, running bool) error {
 	if len(intact) > len(p.Nodes)/2 {
 		return nil
@@ -80,22 +80,12 @@ func (p clusterPlan) checkMajority(intact []plannedNode, command string, running
 			"no node of cluster %s has its data, and `up` does not continue it empty", p.Cluster)
 	}
 	n := intact[0]
-	rescue := fmt.Sprintf("`%s backup rescue.lockstep --stale --endpoint %s", command, n.GRPC)
+	rescue := fmt.Sprintf("`%s backup rescue.lockstep --data-dir %s`", command, quote.Word(n.Dir))
 	if running {
-		rescue += p.caFlag("--tls-ca") + "`"
-	} else if engine.Linked().CheckSize(1) != nil {
-		rescue = fmt.Sprintf("`%s backup rescue.lockstep --data-dir %s`", command, quote.Word(n.Dir))
-	} else {
-		rescue = fmt.Sprintf("`%s %s` and %s`", command, quote.Words(p.rescueArgs(n)...), rescue)
+		rescue = fmt.Sprintf("`%s backup rescue.lockstep --stale --endpoint %s%s`", command, n.GRPC, p.caFlag("--tls-ca"))
 	}
 	return exit.New(exit.BadData,
 		fmt.Sprintf("put the lost directories back, save what node %d has with %s, or %s", n.ID, rescue, afresh),
 		"the data is left on %d of %s, and a replacement needs %d",
 		len(intact), human.Count(len(p.Nodes), "node"), len(p.Nodes)/2+1)
-}
-
-// rescueArgs returns the shortest command line that runs a node alone, for a backup.
-func (p clusterPlan) rescueArgs(n plannedNode) []string {
-	return []string{"serve", "--cluster", p.Cluster, "--node", fmt.Sprint(n.ID), "--data-dir", n.Dir,
-		"--grpc-address", n.GRPC, "--http-address", n.HTTP, "--peer-address", n.Peer, "--admin-address", n.Admin}
 }

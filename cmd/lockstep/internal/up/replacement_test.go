@@ -25,7 +25,7 @@ func TestAClusterThatHasServedNeedsAMajorityWithData(t *testing.T) {
 		want          string
 	}{
 		{1, 0, "no node of cluster"}, {3, 0, "no node of cluster"},
-		{2, 1, "left on 1 of 2 nodes, and a replacement needs 2"}, {3, 1, "backup rescue.lockstep --stale"},
+		{2, 1, "left on 1 of 2 nodes, and a replacement needs 2"}, {3, 1, "backup rescue.lockstep --data-dir"},
 		{5, 2, "left on 2 of 5 nodes"},
 	} {
 		d := claimDirectory(t, t.TempDir(), overrides{Nodes: c.nodes})
