@@ -19,7 +19,7 @@ func TestAnAnswerToAGarbledMessageFails(t *testing.T) {
 }
 
 func TestARefusalWithoutAReasonInWordsFails(t *testing.T) {
-	const unassigned = 17
+	const unassigned = 120
 	for reason, fails := range map[cluster.Reason]bool{
 		cluster.ReasonNone: true, unassigned: true, cluster.ReasonExpired: false,
 	} {

@@ -64,7 +64,8 @@ func (h *Host) ChangeMember(ctx context.Context, change cluster.MemberChange) er
 	_, err := h.submitAndWait(ctx, replica.Request{Kind: replica.ChangeMember, Change: &change})
 	switch {
 	case err != nil:
-	case change.Member.ID == h.config.Node: // this node may never learn of its own removal
+	case change.Member.ID == h.config.Node && change.Kind != cluster.Promote:
+		// This node may never learn of its own removal.
 	case change.Kind == cluster.Replace:
 		// The leader may take the mark back at any time, so wait for its entry instead.
 		if r, err := h.submitAndWait(ctx, replica.Request{Kind: replica.Read}); err == nil {

@@ -77,7 +77,8 @@ func TestRaisingHistoryBytesKeepsTheSpareBytes(t *testing.T) {
 		"shorter time":          {64, &kvpb.Limits{HistoryMillis: new(uint64(1))}, 0},
 	} {
 		_, err := cl.SetLimits(ctx, &kvpb.Limits{
-			HistoryBytes: size(test.miBsBefore), HistoryMillis: new(uint64(1000)), HistorySpareBytes: new(uint64(spare)),
+			HistoryBytes: size(test.miBsBefore), HistoryMillis: new(uint64(1000)),
+			HistorySpareBytes: new(uint64(spare)),
 		})
 		require.NoError(t, err, name)
 		l, err := cl.SetLimits(ctx, test.change)

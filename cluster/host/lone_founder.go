@@ -20,8 +20,8 @@ func isGrownFounder(c *Config) bool { return !c.Join && len(c.Peers) <= 1 && c.O
 const grownFounderAdvice = "; to found a new cluster, use a new volume, and unset LOCKSTEP_JOINED " +
 	"(in the chart, set joined to 0)"
 
-// checkOtherVoters refuses a node that foundsAlone if the membership m, with node numbers, has other
-// voters. m is empty for a successor, which only other voters can have added.
+// checkOtherVoters refuses a node that foundsAlone if the membership m, with node numbers, has
+// other voters. m is empty for a successor, which only other voters can have added.
 func checkOtherVoters(c *Config, m *cluster.Membership) error {
 	isOtherVoter := func(o cluster.Member) bool { return o.ID != c.Node && (!o.Learner || o.BecomesVoter) }
 	hasOtherVoters := len(m.Members) == 0 || slices.ContainsFunc(m.Members, isOtherVoter)

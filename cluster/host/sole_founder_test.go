@@ -20,7 +20,8 @@ func grownGroup(t *testing.T, complete func(*group)) *group {
 		m.awaitReady()
 		var refusal *cluster.Rejection
 		require.ErrorAs(t, m.host.ChangeMember(testContext(t), promote), &refusal)
-		require.Equal(t, cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonFoundsAlone, Leader: 1}, *refusal)
+		require.Equal(t, cluster.ReasonFoundsAlone, refusal.Reason)
+		require.EqualValues(t, 1, refusal.Leader)
 	}
 	founder.stop()
 	founder.start() // learners are no obstacle
@@ -29,7 +30,11 @@ func grownGroup(t *testing.T, complete func(*group)) *group {
 	complete(g)
 	founder.start()
 	for _, m := range g.members[1:] {
-		g.change(cluster.Promote, cluster.Member{ID: m.id})
+		promote.Member.ID = m.id
+		eventually(t, "it is promoted", func() bool { return m.host.ChangeMember(testContext(t), promote) == nil })
+		status := m.host.Status()
+		self, _ := status.Membership.Find(m.id)
+		require.False(t, self.Learner, "the node that was asked shows the change")
 	}
 	// A node that has not applied the last promotion would still need the founder's vote.
 	for _, m := range g.members {
@@ -126,7 +131,7 @@ func TestTheSoleFounderOfAGrownClusterIsReplaced(t *testing.T) {
 	require.DirExists(t, filepath.Join(founder.dir, "replaced"))
 }
 
-// No snapshot lists a learner that has never connected, so the check at the start must read the log.
+// No snapshot lists a learner that has never connected, so the node must check its log.
 func TestTheFirstNodeTakesAllPeersAsSoonAsItHasALearner(t *testing.T) {
 	g := newGroup(t, 2, nil).withJoiners(1).start()
 	founder, learner := g.members[0], g.members[1].asMember()

@@ -16,7 +16,7 @@ import (
 // stopped because of an earlier cluster, and refuses an unfinished restore.
 //
 // It returns a *LostDirectoryError if the node would found an empty cluster although it has been a
-// member: storage.MarkLost has marked the directory, or the settings say so, which wasMember reports.
+// member: storage.MarkLost has marked the directory, or wasMember is true.
 func PrepareDirectory(fsys vfs.FS, dir string, want storage.Identity, wasMember bool) (created bool, err error) {
 	found, err := storage.Inspect(fsys, dir)
 	absent := errors.Is(err, fs.ErrNotExist)

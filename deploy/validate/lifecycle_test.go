@@ -382,7 +382,7 @@ func TestAClusterGrowsFromOneNode(t *testing.T) {
 	require.NoError(t, o.helm("joined=2"))
 	var out bytes.Buffer
 	require.Error(t, o.run(t.Context(), o.pod(1), &out, strings.Fields(add(2))...))
-	require.Contains(t, out.String(), "in Kubernetes, only delete its pod")
+	require.Contains(t, out.String(), "in Kubernetes, delete its pod")
 
 	o.do(strings.Fields("k delete pod lockstep-1"), "")
 	o.eventually("the pod is back", func() bool { return o.pods[1] != nil && o.pods[1].ready })

@@ -50,8 +50,8 @@ type Config struct {
 	// one. A joining node lists the nodes that it should contact. If the cluster's membership has
 	// other addresses for a listed node, this node uses the ones listed here.
 	Peers []Peer `key:"peers"`
-	// OthersJoined says that the cluster has nodes that Peers does not list, so that this node founds
-	// no cluster alone. It has no key: the variable LOCKSTEP_JOINED sets it.
+	// OthersJoined says that the cluster has nodes that Peers does not list, so that this node
+	// founds no cluster alone. It has no key: the variable LOCKSTEP_JOINED sets it.
 	OthersJoined bool
 
 	TLS     TLSConfig     `key:"tls"`

@@ -33,8 +33,8 @@ func (c *Config) Validate() error {
 		c.validateNumbers(), c.validateServer(), c.validateTracing(), c.validateEngine(), c.validateAuthentication())
 }
 
-// ValidateStorage is the part of Validate that the creation of a data directory needs. It omits the
-// settings for serving, which a service may have in its environment and the operator's shell lacks.
+// ValidateStorage is the part of Validate that the creation of a data directory needs. It requires
+// no setting for serving, since the operator's shell may lack the variables of the service.
 func (c *Config) ValidateStorage() error {
 	return cmp.Or(c.validateIdentity(), c.validatePeers(), c.validateNumbers(), c.validateEngine())
 }

@@ -79,9 +79,8 @@ func (s *Server) rejectionError(ctx context.Context, err error, conflict string)
 		f = service.FailureOf(&cluster.Reply{Outcome: r.Outcome, Reason: r.Reason, Behind: r.Behind})
 	}
 	if r.Reason == cluster.ReasonFoundsAlone {
-		conflict = fmt.Sprintf("the learner stays without a vote, because node %d would found a second cluster if it "+
-			"lost its disk: list all nodes in the setting peers of node %[1]d, restart it, and repeat the command "+
-			"(in Kubernetes, only delete its pod)", r.Leader)
+		conflict = fmt.Sprintf("node %d would found a second cluster if it lost its disk: list all nodes in the "+
+			"setting peers of node %[1]d, restart it, and repeat the command; in Kubernetes, delete its pod instead", r.Leader)
 	}
 	if f == service.FailMembership {
 		f = f.WithDetail(conflict)

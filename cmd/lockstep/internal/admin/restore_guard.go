@@ -1,10 +1,8 @@
 package admin
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"os"
 
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
@@ -33,8 +31,7 @@ func MarkFailedRestore(c *cobra.Command, line []string, failure error) error {
 		_ = flags.Set(f.Name, value)
 		return nil
 	})
-	e, _ := config.FromCommand(c)
-	dir := cmp.Or(e.Config.DataDir, c.Flag("data-dir").Value.String(), os.Getenv("LOCKSTEP_DATA_DIR"))
+	dir := config.FindDataDir(flags)
 	if dir == "" || c.Flag("check").Value.String() == "true" {
 		return failure
 	}

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 
@@ -8,6 +9,9 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/textfile"
+	"github.com/spf13/pflag"
+	"go.yaml.in/yaml/v4"
 )
 
 // CheckOverriddenDataDir refuses to start on an empty directory if the file names another directory
@@ -38,4 +42,19 @@ func CheckNotEtcdDir(dir string) error {
 		return nil
 	}
 	return exit.New(exit.Usage, "set data-dir to a new directory", "%s is a data directory of etcd", dir)
+}
+
+// FindDataDir returns the data directory that the flags, the environment and the file select, even
+// if another setting is wrong. It returns "" if it finds none.
+func FindDataDir(flags *pflag.FlagSet) string {
+	if e, err := Load(flags, os.Environ()); err == nil {
+		return e.Config.DataDir
+	}
+	var file struct {
+		DataDir string `yaml:"data-dir"`
+	}
+	path, _ := configFilePath(flags, os.Environ())
+	text, _ := textfile.ReadLimited(path, os.Stdin, fileBytesMax)
+	_ = yaml.Unmarshal(text, &file)
+	return cmp.Or(flags.Lookup("data-dir").Value.String(), os.Getenv(environmentName("data-dir")), file.DataDir)
 }

@@ -56,12 +56,14 @@ func (d *entryDecoder) decode(raw *rawEntry, number int) (importEntry, error) {
 		return e, err
 	case !utf8.Valid(e.Key) || bytes.ContainsFunc(e.Key, unicode.IsControl):
 		return e, ambiguityError("key", *raw.Key, e.Key)
-	case !utf8.Valid(e.Value):
+	case !utf8.Valid(e.Value) || bytes.ContainsFunc(e.Value, isControlButNoSpace):
 		return e, ambiguityError("value", *raw.Value, e.Value)
 	}
 	d.hasPaddedKey = d.hasPaddedKey || strings.HasSuffix(*raw.Key, "=")
 	return e, nil
 }
+
+func isControlButNoSpace(r rune) bool { return unicode.IsControl(r) && !unicode.IsSpace(r) }
 
 func ambiguityError(name, text string, decoded []byte) error {
 	return fmt.Errorf("the %s %.60q may be text, or base64 for %.20q: "+

@@ -147,6 +147,7 @@ func TestLinesInBase64DoNotVouchForALineInText(t *testing.T) {
 		`{"key":"app/port","value":"8080"}`, // the key decodes to binary data
 		`{"key":"file","value":"8080"}`,     // only the value does
 		`{"key":"YQ==","value":"8080"}`,
+		`{"key":"YQ==","value":"EU01"}`, // valid UTF-8 with a control character
 		`{"key":"app/a","value":"b"}`,
 	} {
 		for _, text := range []string{encoded + plain, plain + encoded} {
