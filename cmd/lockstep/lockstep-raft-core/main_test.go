@@ -15,13 +15,15 @@ const lostAdvice = "restore it as a new cluster, since the engine raft-core can'
 
 func TestRefusedCommandsCreateNothing(t *testing.T) {
 	c := newCluster(t)
-	for _, command := range []string{"serve", "config print", "restore file"} {
+	requireRefusals := func(command string) {
 		for _, flag := range []string{
 			"--join", "--auto-replace", "--raft-lease-reads", "--raft-tick 4ms", "--peer 4=" + c.address(3, etcdPort),
 		} {
 			assert.Contains(t, c.run(64, raftCore, command+c.flags(1)+flag), "the engine raft-core")
 		}
 	}
+	requireRefusals("serve")
+	requireRefusals("config print")
 	for _, args := range []string{"config print --node 1 --data-dir 1", "up --nodes 1", "up --nodes 4"} {
 		assert.Contains(t, c.run(64, raftCore, args), "the engine raft-core needs 3 or 5 nodes")
 	}
@@ -31,6 +33,9 @@ func TestRefusedCommandsCreateNothing(t *testing.T) {
 	c.run(0, raftCore, "config print"+c.flags(1)+"--raft-tick 5ms")
 	c.run(0, etcdRaft, "config print"+c.flags(1)+"--raft-tick 4ms --auto-replace")
 	assert.Empty(t, must(os.ReadDir(c.dir)))
+
+	requireRefusals("restore file") // it leaves only its mark
+	assert.Contains(t, c.run(65, raftCore, "serve"+c.flags(1)), "a restore has not finished")
 }
 
 func TestNodesNameTheEngineAndRefuseWhatItLacks(t *testing.T) {
