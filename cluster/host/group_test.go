@@ -20,8 +20,10 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
+	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/kv"
@@ -165,6 +167,9 @@ func newSerialGroup(t testing.TB, n int, change func(*Config)) *group {
 			if t.Failed() {
 				t.Logf("node %d:\n%s", m.id, m.logs)
 			}
+			// Package testing keeps this function to the end, and each installation of a snapshot
+			// would scan the data of all earlier tests.
+			m.registry = nil
 		}
 	})
 	return g
@@ -327,17 +332,17 @@ func (g *group) leader() *member {
 	return found
 }
 
-// skipFirstElectionTimeout gives a node of a new cluster extra ticks until it campaigns. It does
-// nothing while a link is down, since that campaign could fail.
+// skipFirstElectionTimeout makes a node of a new cluster campaign, as a transfer of leadership does.
+// It does nothing while a link is down, since that campaign could fail.
 func (m *member) skipFirstElectionTimeout() {
 	isDown := func(link transport.PeerStats) bool { return link.Kind == transport.Control && !link.Connected }
 	if m.host == nil || !m.host.running.Load() || slices.ContainsFunc(m.host.transport.Stats(), isDown) {
 		return
 	}
-	for range m.config.Raft.ElectionTicks {
-		if r := m.host.Status().Role; r.Term == 1 && r.State == cluster.Follower {
-			m.host.queue.tick()
-		}
+	if r := m.host.Status().Role; r.Term == cluster.FoundingTerm && r.State == cluster.Follower {
+		m.host.queue.update(func(i *replica.Inbox) {
+			i.Receive(&raftpb.Message{Type: raftpb.MsgTimeoutNow.Enum(), From: new(m.id + 1), To: &m.id, Term: &r.Term})
+		})
 	}
 }
 

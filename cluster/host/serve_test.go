@@ -72,6 +72,7 @@ func (m *member) serve(autoReplace bool) *served {
 		if s.end(); m.t.Failed() {
 			m.t.Logf("node %d: %v", m.id, s.err)
 		}
+		s.current.Store(nil) // see newSerialGroup
 	})
 	return s
 }
