@@ -140,15 +140,21 @@ func (c canary) plantedBug(t *testing.T) bugs.Bug {
 // catch plants the bug, and tries consecutive seeds until a run finds it. It returns that seed.
 func (c canary) catch(ctx context.Context, t *testing.T, dir string, seed uint64) uint64 {
 	t.Log("building a binary with", c.bug)
-	planted, err := bugs.Build(ctx, c.plantedBug(t), t.TempDir())
+	mutants, err := bugs.BuildBank(ctx, t.TempDir())
 	require.NoError(t, err)
+	planted, err := mutants.Activate(ctx, new(c.plantedBug(t)))
+	require.NoError(t, err)
+	for _, variable := range planted.Env { // also for the nodes; the healthy binary ignores it
+		name, value, _ := strings.Cut(variable, "=")
+		t.Setenv(name, value)
+	}
 	began := time.Now()
 	ctx, cancel := context.WithTimeout(ctx, *limit)
 	defer cancel()
 	// The cause of inconclusive runs is likely to persist, so three end the search.
 	for inconclusive := 0; ctx.Err() == nil && inconclusive < 3; seed++ {
 		// An assertion would end the node before a client sees the bug.
-		findings, err := c.detect(ctx, planted, dir, seed, invariant.Variable+"=false")
+		findings, err := c.detect(ctx, planted.Binary, dir, seed, invariant.Variable+"=false")
 		if i := slices.IndexFunc(findings, func(f string) bool { return strings.Contains(f, c.finding) }); i >= 0 {
 			t.Logf("caught after %v with seed %d: %s", time.Since(began).Round(time.Second), seed, findings[i])
 			return seed

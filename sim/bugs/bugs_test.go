@@ -5,6 +5,7 @@ import (
 	"go/format"
 	"io/fs"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -176,7 +177,7 @@ func TestCanary(t *testing.T) {
 	require.NoError(t, err)
 	harmful, err := Find([]string{"leader-reads-locally", "entries-not-synced", "retry-applied-twice"})
 	require.NoError(t, err)
-	w, err := BuildMutants(t.Context(), slices.Concat(canaries, harmful), t.TempDir())
+	w, err := BuildBank(t.Context(), t.TempDir())
 	require.NoError(t, err)
 	for _, b := range append(harmful, canaries[0]) {
 		t.Run(b.Name+" with the clients' checks", func(t *testing.T) { requireOnlyHarmFails(t, w, &b) })
@@ -228,18 +229,25 @@ func requireOnlyHarmFails(t *testing.T, w *Mutants, b *Bug) {
 func TestUnitTestsDetectTheirBugs(t *testing.T) {
 	short.Skip(t, "builds mutants")
 	t.Parallel()
-	bugs := slices.DeleteFunc(Bank(), func(b Bug) bool { return b.unitTest == nil })
-	require.NotEmpty(t, bugs)
-	dir := root(t)
-	for _, b := range bugs {
-		texts, err := b.editedFiles(dir)
+	byPackage := map[string][]Bug{}
+	for _, b := range Bank() {
+		if b.unitTest != nil {
+			byPackage[b.unitTest[0]] = append(byPackage[b.unitTest[0]], b)
+		}
+	}
+	require.NotEmpty(t, byPackage)
+	for name, bugs := range byPackage {
+		pkg := filepath.Join(root(t), name)
+		w, err := BuildTests(t.Context(), bugs, root(t), pkg, t.TempDir())
 		require.NoError(t, err)
-		overlay, err := writeOverlay(texts, dir, t.TempDir())
-		require.NoError(t, err)
-		c := exec.Command("go", "test", "-vet=off", "-overlay", overlay, b.unitTest[0], "-run", b.unitTest[1])
-		c.Dir = dir
-		out, _ := c.CombinedOutput()
-		require.Contains(t, string(out), "--- FAIL: "+b.unitTest[1], b.Name)
+		for _, b := range bugs {
+			v, err := w.Activate(t.Context(), &b)
+			require.NoError(t, err)
+			c := exec.Command(v.Binary, "-test.run", b.unitTest[1])
+			c.Dir, c.Env = pkg, append(c.Environ(), v.Env...)
+			out, _ := c.CombinedOutput()
+			require.Contains(t, string(out), "--- FAIL: "+b.unitTest[1], b.Name)
+		}
 	}
 }
 

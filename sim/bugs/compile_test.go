@@ -160,7 +160,7 @@ func TestAllBugsMergeIntoOneBinary(t *testing.T) {
 	dir := root(t)
 	c := newChecker(t, dir)
 	w := NewMutants("")
-	own, engine, err := w.merge(slices.Concat(Bank(), nodeBugs()), dir, c.packages[raftModule].Dir)
+	own, engine, err := w.merge(slices.Concat(Bank(), HostBugs(), nodeBugs()), dir, c.packages[raftModule].Dir)
 	require.NoError(t, err)
 	require.Empty(t, w.unmergeable)
 	edited := map[string]map[string]string{}

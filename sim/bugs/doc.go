@@ -4,7 +4,7 @@
 //
 // The API of this package may change in any release.
 //
-// Start with Bank, which lists the bugs. BuildMutants builds one lockstep binary in which an
+// Start with Bank, which lists the bugs. BuildBank builds one lockstep binary in which an
 // environment variable activates any one of them, and Hunt runs seeds on such a binary. Command
 // kill, which `make sim-bugs` runs, does this for all bugs. The directory bank holds one file for
 // each bug.

@@ -12,7 +12,7 @@ import (
 
 // plantedVariable is the environment variable that selects the active bug of Mutants by its
 // number. If it is unset or 0, no bug is active.
-const plantedVariable = "LOCKSTEP_PLANTED"
+const plantedVariable = "PLANTED_BUG" // a node refuses unknown variables with the prefix LOCKSTEP_
 
 // selectorFile returns the source file that reads plantedVariable. Each package with a merged file
 // gets one.

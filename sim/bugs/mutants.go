@@ -1,11 +1,15 @@
 package bugs
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -50,6 +54,12 @@ func NewMutants(dir string) *Mutants {
 	return &Mutants{dir: dir, numbers: map[string]int{}, unmergeable: map[string]error{}}
 }
 
+// BuildBank is BuildMutants for Bank and HostBugs. Use it even for a single one of these bugs:
+// all its callers compile the same sources, so Go's build cache serves all except the first.
+func BuildBank(ctx context.Context, dir string) (*Mutants, error) {
+	return BuildMutants(ctx, slices.Concat(Bank(), HostBugs()), dir)
+}
+
 // BuildMutants builds one binary that contains many bugs. dir must be an empty directory, which
 // receives the binary and the go command's inputs.
 func BuildMutants(ctx context.Context, bugs []Bug, dir string) (*Mutants, error) {
@@ -79,6 +89,21 @@ func BuildMutants(ctx context.Context, bugs []Bug, dir string) (*Mutants, error)
 	}
 	_, err = runGo(ctx, root, "build", "-buildvcs=false", "-o", w.Healthy().Binary, "-overlay", overlay,
 		"-modfile", modfile, "./cmd/lockstep")
+	return w, err
+}
+
+// BuildTests is BuildMutants for the test binary of the package in the directory pkg. The bugs must
+// be mergeable, and edit only files below root, the directory of this project.
+func BuildTests(ctx context.Context, bugs []Bug, root, pkg, dir string) (*Mutants, error) {
+	w := NewMutants(dir)
+	own, _, err := w.merge(bugs, root, "")
+	if err := cmp.Or(err, errors.Join(slices.Collect(maps.Values(w.unmergeable))...)); err != nil {
+		return nil, err
+	}
+	overlay, err := writeOverlay(own, root, dir)
+	if err == nil {
+		_, err = runGo(ctx, pkg, "test", "-c", "-vet=off", "-o", w.Healthy().Binary, "-overlay", overlay)
+	}
 	return w, err
 }
 

@@ -19,11 +19,13 @@ func TestAPlantedBugShrinks(t *testing.T) {
 	short.Skip(t, "builds mutants")
 	bug, err := bugs.Find([]string{"append-answered-early"})
 	require.NoError(t, err)
-	binary, err := bugs.Build(t.Context(), bug[0], t.TempDir())
+	mutants, err := bugs.BuildBank(t.Context(), t.TempDir())
+	require.NoError(t, err)
+	planted, err := mutants.Activate(t.Context(), &bug[0])
 	require.NoError(t, err)
 	pool := fleet.NewPool(2, func() *exec.Cmd {
-		c := exec.Command(binary, "sim")
-		c.Env = append(c.Environ(), fleet.WorkerVariable+"=1")
+		c := exec.Command(planted.Binary, "sim")
+		c.Env = slices.Concat(c.Environ(), planted.Env, []string{fleet.WorkerVariable + "=1"})
 		return c
 	}, 0)
 	defer pool.Close()

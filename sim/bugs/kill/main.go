@@ -89,8 +89,8 @@ func run(ctx context.Context) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	fmt.Fprintf(os.Stderr, "building a binary with %d bugs\n", len(selected))
-	if o.trial.Mutants, err = bugs.BuildMutants(ctx, selected, dir); err != nil {
+	fmt.Fprintln(os.Stderr, "building a binary with all bugs")
+	if o.trial.Mutants, err = bugs.BuildBank(ctx, dir); err != nil {
 		return err
 	}
 	// With further CPUs, a worker's garbage collector would use time that depends on the machine.

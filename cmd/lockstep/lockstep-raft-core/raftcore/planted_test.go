@@ -1,10 +1,9 @@
 package raftcore
 
 import (
-	"encoding/json"
-	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -23,34 +22,26 @@ func TestPlantedBugsFailTheTestsOfTheirGuards(t *testing.T) {
 		"unbounded-append", "backward-hint", "no-tail", "no-quorum-check", "no-op-race", "full-encoding",
 	})
 	require.NoError(t, err)
+	for i := range planted { // edits of other packages would only make them compile again
+		planted[i].Edits = slices.DeleteFunc(planted[i].Edits, func(e bugs.Edit) bool {
+			return !strings.Contains(e.File, "/raftcore/")
+		})
+	}
+	root, err := filepath.Abs("../../../..")
+	require.NoError(t, err)
+	mutants, err := bugs.BuildTests(t.Context(), planted, root, ".", t.TempDir())
+	require.NoError(t, err)
 	for _, b := range planted {
 		t.Run(b.Name, func(t *testing.T) {
 			t.Parallel()
+			mutant, err := mutants.Activate(t.Context(), &b)
+			require.NoError(t, err)
 			test := "(?i)TestGuard" + strings.ReplaceAll(b.Name, "-", "")
-			run := exec.Command("go", "test", "-vet=off", "-overlay", writeOverlay(t, b), "-run", test)
+			run := exec.Command(mutant.Binary, "-test.run", test)
+			run.Env = append(run.Environ(), mutant.Env...)
 			output, err := run.CombinedOutput()
 			require.Error(t, err)
 			require.Regexp(t, "--- FAIL: "+test, string(output))
 		})
 	}
-}
-
-// writeOverlay returns a file for go's -overlay, with the edits of a bug to this package.
-func writeOverlay(t *testing.T, b bugs.Bug) string {
-	dir, replace := t.TempDir(), map[string]string{}
-	require.NoError(t, os.CopyFS(dir, os.DirFS(".")))
-	for _, e := range b.Edits {
-		if _, name, here := strings.Cut(e.File, "/raftcore/"); here {
-			replace[name] = filepath.Join(dir, name)
-			text, err := os.ReadFile(replace[name])
-			require.NoError(t, err)
-			edited := strings.Replace(string(text), e.Old, e.New, 1)
-			require.NoError(t, os.WriteFile(replace[name], []byte(edited), 0o644))
-		}
-	}
-	text, err := json.Marshal(map[string]any{"Replace": replace})
-	require.NoError(t, err)
-	file := filepath.Join(dir, "overlay.json")
-	require.NoError(t, os.WriteFile(file, text, 0o644))
-	return file
 }
