@@ -46,7 +46,8 @@ need_dlv() {
 	PATH=$PATH:$prefix/bin
 	if command -v dlv >/dev/null; then return; fi
 	echo "ci: installing dlv"
-	GOBIN=$prefix/bin go install github.com/go-delve/delve/cmd/dlv@v1.28.0
+	GOBIN=$prefix/bin go install '-gcflags=all=-N -l -dwarf=false' -gcflags=std=-dwarf=false \
+		github.com/go-delve/delve/cmd/dlv@v1.28.0
 }
 
 # Debian's docker-compose is version 1, which refuses compose.yaml.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
@@ -353,6 +354,7 @@ func TestMachineAgainstOracle(t *testing.T) {
 // The same with more keys, so that tables grow, shrink and are rebuilt under overlays, and with a
 // seed instead of shrinking, which would be slow here.
 func TestMachineAgainstOracleAtSize(t *testing.T) {
+	short.SkipRace(t, "computes in one goroutine")
 	for seed := range int64(4) {
 		random := rand.New(rand.NewSource(seed))
 		o := Options{Shards: 2, RebuildOperationsMin: 50, RebuildDeletesMin: 20, RebuildSparseRatio: 0.8}

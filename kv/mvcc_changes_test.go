@@ -100,6 +100,7 @@ func requireChanges(t require.TestingT, want []Change, r *ChangeReader) {
 }
 
 func TestChangesAgainstThePlainList(t *testing.T) {
+	short.SkipRace(t, "computes in one goroutine")
 	rapid.Check(t, func(t *rapid.T) {
 		l := newChangeLog(t)
 		reader, err := l.m.Changes(0) // it continues from time to time

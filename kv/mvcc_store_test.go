@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/cespare/xxhash/v2"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
@@ -179,6 +180,7 @@ func TestRangeAgainstMap(t *testing.T) {
 // The index with enough keys for three levels, under views that are open while it grows, shrinks
 // and grows again.
 func TestOrderAtSize(t *testing.T) {
+	short.SkipRace(t, "computes in one goroutine")
 	for name, key := range map[string]func(i int) string{
 		"rising":  func(i int) string { return fmt.Sprintf("user:%08d", i) },
 		"falling": func(i int) string { return fmt.Sprintf("user:%08d", 1_000_000-i) },

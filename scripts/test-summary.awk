@@ -49,6 +49,8 @@ function fail(what) { failed++; explained[package]++; failures = failures "\n  "
 /"Action":"fail"/ { fail(test rerun[test]) }
 /"Action":"skip"/ {
 	reason = logged[test] == "" ? "it gives no reason" : logged[test]
+	# With the race detector tests run only briefly. The other runs have what that leaves out.
+	if (mode ~ /^all(-race)?$/ && index(reason, "left to make test-all: ") == 1) next
 	if (!may_skip(test, reason)) {
 		fail(test " was skipped: " reason "\n    provide what it needs, or add it to " list)
 		next

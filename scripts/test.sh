@@ -2,13 +2,14 @@
 # Runs the Go tests for make and CI, which have built bin/lockstep and gotestsum:
 #
 #   scripts/test.sh short         make test
-#   scripts/test.sh all           make test-all, which is the next two
-#   scripts/test.sh all-plain     its part without the race detector
-#   scripts/test.sh all-race      its part with the race detector
+#   scripts/test.sh all           make test-all, which is that and the next two
+#   scripts/test.sh all-plain     the tests that make test skips or shortens, at full length
+#   scripts/test.sh all-race      the short tests of concurrent packages, with the race detector
 #   scripts/test.sh raft-core     make test-raft-core
 #   scripts/test.sh plain ARGS    go test ARGS
 #   scripts/test.sh race ARGS     go test -race ARGS
 #   scripts/test.sh in DIR ARGS   go test ARGS, in the module in DIR
+#   scripts/test.sh concurrent    prints the packages of all-race
 #
 # gotestsum prints the progress and the failures. The last line is "N passed, N failed, N skipped".
 # If ALLOWED_SKIPS names a file, a skipped test fails the run unless that file lists it.
@@ -21,23 +22,12 @@ any_of() (IFS='|' && echo "($*)")
 
 # The packages that take longest start first, so that the others use the CPUs meanwhile.
 first="./test/e2e ./cluster/host ./cmd/lockstep ./chaos/run ./cluster/server ./sim ./kv"
-# These packages and tests run without the race detector, which makes them five to ten times slower.
-# They compute in one goroutine, run whole binaries or browsers, copy many megabytes, count
-# allocations, or don't work with cgo.
-unraced=$(any_of 'bench/(experiment|internal/.*|report)' 'chaos/(canary|report)' \
-	'cluster(/client/policy|/replica|/server/internal/keybrowser)?' 'cmd/lockstep(/internal/etcddb)?' \
-	internal/lib/statistics 'linearizability/(history|internal/.*|readers|report|versions)' \
-	sim 'sim/(bugs|fleet|internal/.*|likelihood|plan|shrink|simtest.*)' '(test|tools)/.*')
-unraced_tests=Test$(any_of AFollowerBehindByALargeLogCatchesUp AListMayBeLongerThanAnEntry \
-	'ALongRead(SurvivesACompactionIfItsKeysAreUnchanged|ThatFailsIsLoggedAndHasNoGap)' \
-	AnInterruptedRestoreIsRefusedAndCanBeRepeated APutAllocatesLittleMoreThanGRPCDoes \
-	ARangeThroughTheGatewayHoldsOnlyWhatTheStoreDoesNot BigAppendIsDividedAndComesBack \
-	ChangesAgainstThePlainList ComparisonTable CostlyRequestsAllocateLittle CrashAtEveryCall \
-	EveryThreadGetsTheTimerSlack FinishRestoreSurvivesPowerLoss LongHistoryTakesLinearTimeAndMemory \
-	'(Locks|Tiers)AgreeWithPorcupine' MachineAgainstOracleAtSize OrderAtSize OtherFormatsAreRefusedWithTheCause \
-	PlansOfTheSimulator 'Porcupine(Jepsen|KeyValue)Logs' PorcupineConfirmsLongHistories \
-	RestorerBearsForgedHistories SalvageAgreesWithRecovery SearchAgreesWithExhaustiveSearch \
-	SetAsideSurvivesACrashAtEveryOperation SoundHistoriesPass)
+# A package below these directories gets the race detector if it or a test starts a goroutine or a
+# server. The other directories have simulators, which compute in one goroutine, and tests that run
+# whole binaries. `make search` races the benchmarks' experiments.
+raced_trees="./kv/... ./cluster/... ./chaos/... ./cmd/lockstep/internal/... ./internal/...
+	./linearizability/... ./bench ./bench/driver ./bench/echo ./bench/load ./bench/workload ./sim/gotest"
+starts_goroutine='^[[:space:]]*go [[:alpha:](]|[.](Go|Serve|AfterFunc|NewServer)[(]'
 # This test of test/e2e runs alone, because real alerts would report a starved machine.
 alone=TestMonitoringShowsTheTrueState
 
@@ -52,7 +42,7 @@ full="-short=false -timeout 30m"
 cpus=$(getconf _NPROCESSORS_ONLN)
 
 # `make lint` runs vet. The compiler and the linker yield to the tests, whose clusters have timeouts.
-# With one thread and late garbage collection they save a sixth of their CPU time.
+# The Makefile explains their variables.
 run() {
 	$go test -json -vet=off -toolexec "nice env GOGC=off GOMEMLIMIT=768MiB GOMAXPROCS=1" "$@" || status=1
 }
@@ -84,7 +74,15 @@ race() {
 }
 
 # packages TEMPLATE prints a line for each package of the main module: its directory and TEMPLATE.
-packages() { $go list -f ".{{slice .ImportPath (len .Module.Path)}}$1" $first ./...; }
+packages() { list "$1" $first ./...; }
+
+list() { template=$1 && shift && $go list -f ".{{slice .ImportPath (len .Module.Path)}}$template" "$@"; }
+
+concurrent() {
+	for dir in $(list '' ./cluster/host ./cluster/server $raced_trees); do
+		if grep -qE "$starts_goroutine" "$dir"/*.go; then echo "$dir"; fi
+	done
+}
 
 short() {
 	imports=$(packages ' {{join .Imports " "}} {{join .TestImports " "}} {{join .XTestImports " "}} ') || exit 1
@@ -92,27 +90,24 @@ short() {
 	others=$(echo "$imports" | cut -d ' ' -f 1 | grep -vxF "$uncached")
 	# These variables are read before the cache begins to record.
 	unseen=$(env | grep -E '^(FRESH_SEEDS|RAPID_[A-Z]*)=')
-	cached ${unseen:+-count=1} -short $others
-	plain -short $uncached
-	in_sim_nodes -short ./...
+	# The uncached packages mostly wait for their clusters, while the others mostly compile.
+	(plain -p $((cpus + 2)) -short $uncached && in_sim_nodes -short ./... && exit $status) &
+	cached -p $((cpus + 1)) ${unseen:+-count=1} -short $others
+	wait $! || status=1
 }
 
 all_plain() {
-	all=$(packages '') || exit 1
+	all=$(packages '') && long=$($go run ./tools/longtests $all) || exit 1
 	# At full length these compute most of the time. With more packages than CPUs, test/e2e and sim
 	# would last as long as all of them together, and reach their timeout on a slow machine.
-	plain $full -p "$cpus" -skip "^$alone\$" $(echo "$all" | grep -xE "./$unraced")
+	plain $full -p "$cpus" -run "^$(any_of $(echo "$long" | cut -d ' ' -f 2))\$" -skip "^$alone\$" \
+		$(echo "$long" | cut -d ' ' -f 1 | uniq)
 	plain $full -run "^$alone\$" ./test/e2e
-	# The packages of those tests are searched for, so that each test that all_race skips runs here.
-	plain $full -run "^$unraced_tests\$" $(for dir in $(echo "$all" | grep -vxE "./$unraced"); do
-		if grep -qsE "^func $unraced_tests\(" "$dir"/*_test.go; then echo "$dir"; fi
-	done)
 	in_sim_nodes $full ./...
 }
 
 all_race() {
-	all=$(packages '') || exit 1
-	race $full -skip "^$unraced_tests\$" $(echo "$all" | grep -vxE "./$unraced")
+	race -short -timeout 30m $(concurrent)
 	# These tests start their own binary, so they find races in whole processes.
 	race -short -run 'TestScripts/(access|backup|tls|up)|TestWorkers' ./cmd/lockstep ./sim/fleet
 }
@@ -131,7 +126,7 @@ if [ "${1:-}" = events ]; then
 	export CGO_ENABLED=0 TEST_BINARY="$PWD/bin/lockstep"
 	case $mode in
 	short) short ;;
-	all) all_plain; all_race ;;
+	all) short; all_plain; all_race ;;
 	all-plain) all_plain ;;
 	all-race) all_race ;;
 	raft-core) raft_core ;;
@@ -142,8 +137,9 @@ if [ "${1:-}" = events ]; then
 fi
 
 case ${1:-}:${2:-} in
+concurrent:) concurrent && exit ;;
 short: | all: | all-plain: | all-race: | raft-core: | plain:* | race:* | in:?*) ;;
-*) echo "usage: scripts/test.sh short | all | all-plain | all-race | raft-core | plain ARGS | race ARGS | in DIR ARGS" >&2 && exit 64 ;;
+*) echo "usage: scripts/test.sh short | all | all-plain | all-race | raft-core | plain ARGS | race ARGS | in DIR ARGS | concurrent" >&2 && exit 64 ;;
 esac
 work=$(mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/mem"
@@ -143,6 +144,7 @@ func costlyRequests(t testing.TB) []costlyRequest {
 // A request of up to 4 MiB takes memory in proportion to its bytes, and not to its parts. That
 // also finds parsers that copy their input again and again. Responses don't repeat the request.
 func TestCostlyRequestsAllocateLittle(t *testing.T) {
+	short.SkipRace(t, "counts allocations")
 	for _, r := range costlyRequests(t) {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)

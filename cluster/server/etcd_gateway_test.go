@@ -19,6 +19,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -328,6 +329,7 @@ func TestEachMessageOfAStreamIsOneChunk(t *testing.T) {
 }
 
 func TestARangeThroughTheGatewayHoldsOnlyWhatTheStoreDoesNot(t *testing.T) {
+	short.SkipRace(t, "measures memory")
 	const keys, size, all = 2000, 8 * kib, `{"key":"aw==","range_end":"bA=="}`
 	limits := func(o *Options) { o.SendingBytesMax, o.BodyTimeout = 4<<20, time.Hour }
 	overEachProtocol(t, false, limits, func(t *testing.T, g *gatewayClient) {

@@ -82,8 +82,8 @@ licences() {
 }
 
 say "building the tools, completions and manual pages of v$version"
-"$go" -C deploy/release build -o "$work/tools/" github.com/goreleaser/nfpm/v2/cmd/nfpm \
-	github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod
+# These flags are the Makefile's UNOPTIMIZED.
+"$go" -C deploy/release build '-gcflags=all=-N -l -dwarf=false' -gcflags=std=-dwarf=false -o "$work/tools/" tool
 "$go" build -o "$work/tools/" ./cmd/lockstep ./cmd/lockstep/internal/manpages
 for shell in bash zsh fish; do
 	"$work/tools/lockstep" completion $shell >"$work/lockstep/completions/lockstep.$shell"

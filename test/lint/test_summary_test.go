@@ -29,7 +29,8 @@ func TestAMissingCheckFailsCI(t *testing.T) {
 	for _, c := range []struct{ name, variable, events, failure string }{
 		{"listed", list, skip("TestA", "slow: pass -slow"), ""},
 		{"left to another stage", "mode=short", skip("TestB", short.SkipPrefix), ""},
-		{"left by that stage too", "mode=all-race", skip("TestB", short.SkipPrefix), "kv TestB was skipped"},
+		{"left by that stage too", "mode=all-plain", skip("TestB", short.SkipPrefix), "kv TestB was skipped"},
+		{"left to the run without the detector", "mode=all-race", skip("TestB", short.SkipPrefix), ""},
 		{"outside of CI", "list=", skip("TestB", "slow"), ""},
 		{"another test", list, skip("TestB", "slow"), "kv TestB was skipped: slow"},
 		{"another reason", list, skip("TestA", "needs root"), "kv TestA was skipped: needs root"},

@@ -3,10 +3,15 @@
 // A run is short with -short. It is also short by default, since the full tests of a package may
 // not fit into Go's default timeout. It is full with -short=false, or if -run or -bench selects
 // what to run.
+//
+// CI runs a test at full length only if tools/longtests sees that it calls Pick or Skip. A helper
+// in another package that calls them must be added to that command's list.
 package short
 
 import (
 	"flag"
+	"runtime/debug"
+	"slices"
 	"testing"
 )
 
@@ -41,4 +46,14 @@ func Pick[T any](brief, full T) T {
 		return brief
 	}
 	return full
+}
+
+// SkipRace skips a test under the race detector, so that it runs only without. That is for a test
+// which the detector disturbs, or which computes for seconds in one goroutine.
+func SkipRace(t testing.TB, reason string) {
+	t.Helper()
+	build, ok := debug.ReadBuildInfo()
+	if ok && slices.Contains(build.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		t.Skip(SkipPrefix + reason)
+	}
 }

@@ -444,6 +444,7 @@ func TestMemoryIsShared(t *testing.T) {
 // The steps and memory of the search of an easy key grow linearly with its length, also if the last
 // result is a violation.
 func TestLongHistoryTakesLinearTimeAndMemory(t *testing.T) {
+	short.SkipRace(t, "measures memory")
 	for _, c := range []struct {
 		name         string
 		clients      int

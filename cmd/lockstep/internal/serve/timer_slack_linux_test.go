@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
@@ -22,6 +23,7 @@ func TestTimerSlackShrinksWithMoreCPUs(t *testing.T) {
 }
 
 func TestEveryThreadGetsTheTimerSlack(t *testing.T) {
+	short.SkipRace(t, "does not work with cgo")
 	reset := func() syscall.Errno {
 		_, _, errno := syscall.AllThreadsSyscall(unix.SYS_PRCTL, unix.PR_SET_TIMERSLACK, uintptr(kernelTimerSlack), 0)
 		return errno
