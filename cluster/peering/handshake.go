@@ -50,7 +50,7 @@ func Conclude(e Endpoint, own *Hello, answer []byte) (Hello, error) {
 	theirs, err := ReadHello(answer)
 	if r := AsRefusal(err); r != nil && r.Code == RefusedVersion {
 		// The peer has written the text, and an old build does not know the way to this one.
-		r.Text += fmt.Sprintf(". If the build of node %d is older than 1a3e400c, %s",
+		r.Text += fmt.Sprintf(". If the build of node %d is older than ba2f9cc3, %s",
 			cluster.NodeNumber(own.Target), upgradeAdvice)
 	}
 	if err != nil {

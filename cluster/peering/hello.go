@@ -38,8 +38,12 @@ var (
 	commandVersions = Versions{kv.BatchVersionOldest, kv.BatchVersion}
 )
 
-// upgradeAdvice says how to upgrade a cluster whose build knows only frames of version 1.
-const upgradeAdvice = "stop all nodes and upgrade them together, or first upgrade each to build 1a3e400c; see " +
+// retiredFrames is the newest version of frames that marks a build as too old, even if it also
+// knows a later one. Such a build, as 1a3e400c, switches the format only on a follower's request.
+const retiredFrames = 1
+
+// upgradeAdvice says how to upgrade a cluster whose build knows retiredFrames.
+const upgradeAdvice = "stop all nodes and upgrade them together, or upgrade through build ba2f9cc3; see " +
 	manual.Dir + "upgrade.md"
 
 // Hello is the handshake message, with which a node introduces itself. It is the first frame in
@@ -208,7 +212,7 @@ func appendHello(dst []byte, h *Hello) []byte {
 	}
 	dst = wire.AppendBytes(wire.AppendBytes(dst, h.HTTP), h.GRPC)
 	dst = binary.AppendUvarint(wire.AppendBytes(dst, h.Etcd), h.MemoryBytes)
-	dst = wire.AppendBool(dst, true) // otherwise 1a3e400c issues no login tokens of etcd's API
+	dst = wire.AppendBool(dst, true) // unused, but part of the layout that ba2f9cc3 reads
 	dst = append(dst, byte(h.Application), byte(h.TargetState))
 	var report []byte
 	if h.Report != nil {
@@ -266,7 +270,7 @@ func checkHello(own, theirs *Hello) *Refusal {
 		return refuse(RefusedVersion,
 			"it uses version %d of the peer protocol and node %d uses version %d: run adjacent releases",
 			theirs.Version, number, uint64(ProtocolVersion))
-	case theirs.Frames.Newest < own.Frames.Oldest:
+	case theirs.Frames.Oldest <= retiredFrames, theirs.Frames.Newest < own.Frames.Oldest:
 		return refuse(RefusedVersion, "its build is too old to run with that of node %d: %s", number, upgradeAdvice)
 	case !theirs.Frames.overlaps(own.Frames):
 		return refuse(RefusedVersion, "it uses %v of the peers' messages and node %d uses %v: run adjacent releases",

@@ -38,7 +38,9 @@ func recordedPacket(t *testing.T, build string) []byte {
 
 func TestABuildWithFramesOfVersion1IsRefusedWithTheWayToUpgrade(t *testing.T) {
 	t.Parallel()
-	for _, build := range []string{"dab7e6b0", "c84084d7", "b95e3ba5", "1d7094a3", "8bd554e9", "90b4dec0"} {
+	for _, build := range []string{
+		"dab7e6b0", "c84084d7", "b95e3ba5", "1d7094a3", "8bd554e9", "90b4dec0", "1fae8d90", "1a3e400c",
+	} {
 		n := newMember(t, nil, third)
 		theirs, err := ReadHello(recordedPacket(t, build))
 		require.NoError(t, err, build)
@@ -50,7 +52,7 @@ func TestABuildWithFramesOfVersion1IsRefusedWithTheWayToUpgrade(t *testing.T) {
 	}
 }
 
-// The acceptor checks first, so the old node writes this refusal.
+// The acceptor checks first, so a node that knows only frames of version 1 writes this refusal.
 func TestARefusalByAnOldBuildNamesTheWayToUpgradeAndStopsNoNode(t *testing.T) {
 	t.Parallel()
 	sent := Refusal{Code: RefusedVersion, Node: 1, By: 2,
@@ -59,7 +61,7 @@ func TestARefusalByAnOldBuildNamesTheWayToUpgradeAndStopsNoNode(t *testing.T) {
 	for _, n := range []node{founder, newMember(t, nil, third)} {
 		own, _ := Greet(n, 2)
 		_, err := Conclude(n, &own, sent.Packet())
-		require.EqualError(t, err, sent.Error()+". If the build of node 2 is older than 1a3e400c, "+upgradeAdvice)
+		require.EqualError(t, err, sent.Error()+". If the build of node 2 is older than ba2f9cc3, "+upgradeAdvice)
 		require.NoError(t, n.id.OnRefusal(AsRefusal(err), 1e6, true))
 		require.False(t, n.Record(2, nil, err), "a founding node tries again")
 	}
@@ -67,17 +69,29 @@ func TestARefusalByAnOldBuildNamesTheWayToUpgradeAndStopsNoNode(t *testing.T) {
 	require.Contains(t, founder.Missing(), upgradeAdvice)
 }
 
-func TestTheHelloOf1a3e400cDiffersOnlyInItsOldestFrames(t *testing.T) {
+// 1a3e400c also knows frames of version 2, so it accepts a greeting, and the dialler must refuse.
+func TestTheAnswerOf1a3e400cIsRefusedAndStopsNoNode(t *testing.T) {
 	t.Parallel()
-	want := recordedHello()
-	want.Frames.Oldest = 1
-	for _, build := range []string{"1fae8d90", "1a3e400c"} {
-		packet := recordedPacket(t, build)
-		require.Equal(t, packet, want.Packet(), build)
-		theirs, err := ReadHello(packet)
-		require.NoError(t, err)
-		require.Equal(t, packet, theirs.Packet(), build)
-		_, r := Accept(newMember(t, nil, third), &theirs)
-		require.Nil(t, r, build)
+	founder := newNode(t, 1)
+	for _, n := range []node{founder, newMember(t, nil, third)} {
+		own, _ := Greet(n, 2)
+		_, err := Conclude(n, &own, recordedPacket(t, "1a3e400c"))
+		require.EqualError(t, err, "node 2 is refused by node 1: its build is too old to run with that of node 1: "+
+			upgradeAdvice)
+		require.NoError(t, n.id.OnRefusal(AsRefusal(err), 1e6, true))
+		require.False(t, n.Record(2, nil, err), "a founding node tries again")
 	}
+	founder.requireFormed(t, false)
+	require.Contains(t, founder.Missing(), upgradeAdvice)
+}
+
+func TestTheHelloOfBa2f9cc3IsThatOfThisBuild(t *testing.T) {
+	t.Parallel()
+	want, packet := recordedHello(), recordedPacket(t, "ba2f9cc3")
+	require.Equal(t, packet, want.Packet())
+	theirs, err := ReadHello(packet)
+	require.NoError(t, err)
+	require.Equal(t, packet, theirs.Packet())
+	_, r := Accept(newMember(t, nil, third), &theirs)
+	require.Nil(t, r)
 }

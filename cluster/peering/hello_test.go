@@ -20,7 +20,7 @@ func TestAnotherVersionIsRefused(t *testing.T) {
 
 func TestReleasesWithoutACommonVersionRefuseEachOther(t *testing.T) {
 	own := Hello{
-		Version: ProtocolVersion, Frames: Versions{1, 2}, Commands: Versions{2, 3}, Cluster: "c", Node: 2, Target: 1,
+		Version: ProtocolVersion, Frames: Versions{2, 3}, Commands: Versions{2, 3}, Cluster: "c", Node: 2, Target: 1,
 	}
 	for _, c := range []struct {
 		name             string
@@ -28,10 +28,10 @@ func TestReleasesWithoutACommonVersionRefuseEachOther(t *testing.T) {
 		text             string // of the refusal; empty: none
 	}{
 		{"the same", own.Frames, own.Commands, ""},
-		{"one release apart", Versions{2, 3}, Versions{3, 4}, ""},
-		{"an older one", Versions{1, 1}, Versions{1, 2}, ""},
-		{"frames", Versions{3, 4}, own.Commands,
-			"uses versions 3 to 4 of the peers' messages and node 2 uses versions 1 to 2"},
+		{"one release apart", Versions{3, 4}, Versions{3, 4}, ""},
+		{"an older one", Versions{2, 2}, Versions{1, 2}, ""},
+		{"frames", Versions{4, 5}, own.Commands,
+			"uses versions 4 to 5 of the peers' messages and node 2 uses versions 2 to 3"},
 		{"newer commands", own.Frames, Versions{4, 4},
 			"applies version 4 of the log's commands and node 2 applies versions 2 to 3"},
 		{"older commands", own.Frames, Versions{1, 1}, "applies version 1 of the log's commands"},
@@ -51,7 +51,7 @@ func TestReleasesWithoutACommonVersionRefuseEachOther(t *testing.T) {
 }
 
 func TestANodeWithThisNodesIDIsRefused(t *testing.T) {
-	h := Hello{Version: ProtocolVersion, Cluster: "c", Node: 2, Target: 2}
+	h := Hello{Version: ProtocolVersion, Frames: frameVersions, Cluster: "c", Node: 2, Target: 2}
 	require.Equal(t, RefusedTarget, checkHello(&h, &h).Code)
 }
 
