@@ -14,8 +14,7 @@ const (
 	flagCannotForward
 	// flagDiskIdle says that the follower has waited less than a tick for its disk; see batchLimit.
 	flagDiskIdle
-	// flagPresent is always set, because a leader of 1a3e400c takes a response without flags for
-	// one from a follower whose state is unknown.
+	// flagPresent is always set. No node reads it, but the simulator's trace hashes cover it.
 	flagPresent
 	// flagDiskLow says that the follower's free disk space is below the reserve.
 	flagDiskLow

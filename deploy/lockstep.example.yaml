@@ -292,7 +292,7 @@ server:
   # Let a node with TLS serve a network without required client certificates or an access list;
   # every client may then do everything.
   # Default: false.
-  # allow-anonymous: false
+  allow-anonymous: false
 
   # Longest time that a graceful stop may take.
   # Default: 10s. Values: 1ms..10m.

@@ -68,7 +68,7 @@
 //   - Prefetching the B-tree's nodes: the second search costs what it saves.
 //   - For a large delete, allocating tombstones in blocks starts a garbage collection. Visiting no
 //     key needs sums in the index to keep the data size, and those cost every overwrite a search.
-//   - Storing the writes at the floor in snapshots: a node of 1a3e400c would take them for history,
+//   - Storing the writes at the floor in snapshots: a node of ba2f9cc3 would take them for history,
 //     and apply a transaction that the other nodes refuse.
 //   - Flattening the chunks that are nested in a snapshot file: it saves 16 bytes and a checksum
 //     for each 256 KiB, and the reader of the nested form would have to stay.

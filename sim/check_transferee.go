@@ -128,7 +128,7 @@ func (c *protocolChecker) recordSignals(p *process, b *nodeState, m *raftpb.Mess
 		switch flags := m.GetVote(); {
 		case flags&flagDiskLow != 0:
 			f.flaw = "has signalled that its disk is full"
-		case flags != 0 && flags&flagCanCommit == 0:
+		case flags&flagCanCommit == 0:
 			f.flaw = "has signalled that it can't help to commit"
 		case flags&flagCannotForward != 0:
 			f.flaw = "has signalled that it can't forward writes"

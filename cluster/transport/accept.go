@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/metadata"
 	grpcpeer "google.golang.org/grpc/peer"
 
 	"go.etcd.io/raft/v3"
@@ -18,10 +17,6 @@ import (
 )
 
 const serviceName = "lockstep.transport.v1.Peer"
-
-// acceptsTracesHeader is the gRPC header with which an acceptor announces that it understands
-// trace frames. A dialler of 1a3e400c sends none without it.
-const acceptsTracesHeader = "lockstep-takes-traces"
 
 // serviceDesc describes the gRPC service for peers. It is written by hand, because each method is
 // just a bidirectional stream of packets.
@@ -51,9 +46,6 @@ func (t *Transport) acceptGRPC(k LinkKind, s grpc.ServerStream) error {
 		go metered.reportProgress()
 	}
 	defer conn.releaseBuffered(false) // the stream's unread messages are freed with it
-	if err := s.SetHeader(metadata.Pairs(acceptsTracesHeader, "1")); err != nil {
-		return err
-	}
 	return t.accept(k, s)
 }
 

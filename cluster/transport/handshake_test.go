@@ -150,15 +150,3 @@ func TestAnAcceptorLogsOnceThatABuildIsTooOld(t *testing.T) {
 	}
 	require.Equal(t, 1, strings.Count(log.String(), "node 1 is refused by node 2: its build is too old"), log.String())
 }
-
-// A dialler of 1a3e400c drops the traces of forwarded requests without this header.
-func TestAnAcceptorAnnouncesThatItAcceptsTraces(t *testing.T) {
-	t.Parallel()
-	a, b := newEndpoint(t, 1), newEndpoint(t, 2)
-	conn, s, _, err := a.dialGRPC(background(t), 2, b.address, Forward)
-	require.NoError(t, err)
-	defer conn.Close()
-	header, err := s.Header()
-	require.NoError(t, err)
-	require.NotEmpty(t, header.Get("lockstep-takes-traces"))
-}

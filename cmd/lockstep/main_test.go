@@ -145,7 +145,7 @@ func TestEverySettingIsInTheExample(t *testing.T) {
 	require.NoError(t, err)
 	for _, s := range config.Settings() {
 		name := s.Key[strings.LastIndex(s.Key, ".")+1:]
-		require.Regexp(t, `(?m)^ *(# )?`+regexp.QuoteMeta(name)+`:`, string(example), s.Key)
+		require.Regexp(t, `(?m)^ *`+regexp.QuoteMeta(name)+`:`, string(example), s.Key)
 		require.Contains(t, regexp.MustCompile(`\n *#`).ReplaceAllString(string(example), ""), s.Usage[1:], s.Key)
 	}
 }

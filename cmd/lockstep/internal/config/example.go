@@ -44,10 +44,6 @@ func writeExample(w io.Writer) error {
 			fmt.Fprintf(&b, "\n%s:", head)
 			section = head
 		}
-		if s.Key == "server.allow-anonymous" {
-			// The previous release refuses this key, so the file would stop a rollback.
-			name = "# " + name
-		}
 		meaning := strings.ToUpper(s.Usage[:1]) + s.Usage[1:] + "."
 		fmt.Fprintf(&b, "\n%s%s%s%s:%s\n", wrapComment(indent, meaning), wrapComment(indent, s.valuesComment()),
 			indent, name, yamlValue(fieldByKey(example, s.Key)))

@@ -303,9 +303,8 @@ func TestExampleFileIsCompleteAndLoads(t *testing.T) {
 	want.Server.CORSOrigins, want.Server.AllowedHosts = []string{}, []string{}
 	require.Equal(t, want, e.Config)
 	for _, s := range Settings() {
-		require.Equal(t, s.Key != "server.allow-anonymous", e.Origins[s.Key].Layer == File, s.Key)
+		require.Equal(t, File, e.Origins[s.Key].Layer, s.Key)
 	}
-	require.Contains(t, string(text), "\n  # allow-anonymous: false\n", "the previous release refuses the key")
 }
 
 func TestPrint(t *testing.T) {
