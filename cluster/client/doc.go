@@ -82,8 +82,7 @@
 // to the earlier cluster.
 //
 // The client can't detect a foreign cluster of the same name that was restored after the client
-// first connected, or that has replaced all its members. Nodes of 1a3e400c report neither name nor
-// time, so with them any restored cluster passes.
+// first connected, or that has replaced all its members.
 //
 // # Files
 //

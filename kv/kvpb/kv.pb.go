@@ -3022,7 +3022,7 @@ type ListLeasesResponse struct {
 	// There are more after these.
 	More bool `protobuf:"varint,4,opt,name=more,proto3" json:"more,omitempty"`
 	// If the request asked for details: one element for each id in leases, in the same order, with
-	// the first 10 keys of the lease. A node that does not know this field leaves it empty.
+	// the first 10 keys of the lease.
 	Details       []*GetLeaseResponse `protobuf:"bytes,5,rep,name=details,proto3" json:"details,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4895,8 +4895,7 @@ type MembersResponse struct {
 	// The responding node's clock. The node refuses a write with a request key once this clock has
 	// passed the metadata lockstep-request-deadline.
 	UnixMillis int64 `protobuf:"varint,11,opt,name=unix_millis,json=unixMillis,proto3" json:"unix_millis,omitempty"`
-	// The cluster's name. A client follows a restored cluster only if its name is the same. Empty if
-	// the node runs a release that does not send it.
+	// The cluster's name. A client follows a restored cluster only if its name is the same.
 	Cluster       []byte `protobuf:"bytes,12,opt,name=cluster,proto3" json:"cluster,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

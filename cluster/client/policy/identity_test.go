@@ -11,7 +11,7 @@ import (
 
 // membersOf returns a response with one member for each letter, which is its instance.
 func membersOf(letters string) *kvpb.MembersResponse {
-	r := &kvpb.MembersResponse{Revision: new(uint64(5))}
+	r := &kvpb.MembersResponse{Revision: new(uint64(5)), Cluster: []byte("a")}
 	for i := range letters {
 		r.Members = append(r.Members, &kvpb.Member{Node: uint64(i + 1), Instance: []byte{letters[i]}})
 	}
@@ -98,17 +98,19 @@ func TestOnlyALaterRestoreOfTheSameNameContinuesACluster(t *testing.T) {
 		before, after string
 		continues     bool
 	}{
-		"set up anew":                   {5, 500, "a", "a", false},
-		"restored":                      {5, clock, "a", "a", true},
-		"restored again":                {clock, clock + 100, "a", "a", true},
-		"an earlier restore":            {clock + 100, clock, "a", "a", false},
-		"the same revision":             {clock, clock, "a", "a", false},
-		"the original":                  {clock, 500, "a", "a", false},
-		"another name":                  {5, clock, "a", "b", false},
-		"restored by an older build":    {500, gap + 5, "a", "", true},
-		"upgraded and restored":         {500, clock, "", "a", true},
-		"an older build reuses its gap": {gap + 5, gap + 500, "", "", false},
-		"an older build with --again":   {gap + 500, 2*gap + 5, "", "", true},
+		"set up anew":               {5, 500, "a", "a", false},
+		"restored":                  {5, clock, "a", "a", true},
+		"restored again":            {clock, clock + 100, "a", "a", true},
+		"an earlier restore":        {clock + 100, clock, "a", "a", false},
+		"the same revision":         {clock, clock, "a", "a", false},
+		"the original":              {clock, 500, "a", "a", false},
+		"another name":              {5, clock, "a", "b", false},
+		"restored without a clock":  {500, gap + 5, "a", "a", true},
+		"the same gap again":        {gap + 5, gap + 500, "a", "a", false},
+		"a larger gap with --again": {gap + 500, 2*gap + 5, "a", "a", true},
+		"no name before":            {500, clock, "", "a", false},
+		"no name after":             {500, clock, "a", "", false},
+		"no name at all":            {500, clock, "", "", false},
 	} {
 		before, after := membersOf("ab"), membersOf("xy")
 		before.Revision, before.Cluster = &c.from, []byte(c.before)
@@ -128,7 +130,6 @@ func TestAClusterThatWasRestoredBeforeTheFirstContactIsUnrelated(t *testing.T) {
 		"restored a second later":       {kv.ClockRevision((met + 1000) * 1000), met + 5000, true},
 		"restored a second earlier":     {kv.ClockRevision((met - 1000) * 1000), met + 5000, false},
 		"once restored by 1a3e400c":     {kv.RestoreGap, met + 5000, false},
-		"runs 1a3e400c":                 {kv.RestoreGap, 0, true},
 		"restored with a clock of 1970": {2 * kv.RestoreGap, 5000, true},
 	} {
 		client, own, other := clientOfABC(t), membersOf("abc"), membersOf("xyz")
