@@ -106,8 +106,6 @@ type Reply struct {
 	// Txn is the response of a transaction: the keys that it read, and the previous values of those
 	// that it changed. It is nil for other commands, and if this node does not have the response.
 	Txn *kv.TxnResponse
-	// Behind lists, with ReasonMembersBehind, the members that prevent the switch of the format.
-	Behind []uint64
 }
 
 // Role is a node's Raft state and term, and the leader that it knows.

@@ -53,10 +53,6 @@ const (
 	ReasonFoundsAlone // refuses a promotion; see Config.FoundsAlone
 
 	nodeReasonsEnd = 18 // the first number that is shared with package outcome
-
-	// ReasonMembersBehind refuses a write that needs a newer format. Only a leader of 1a3e400c
-	// sends it, if the members in Reply.Behind have not reported their formats since its start.
-	ReasonMembersBehind = Reason(outcome.ReasonMembersBehind)
 )
 
 // nodeReasons holds, for each Reason below nodeReasonsEnd, its text, the reason that clients see,

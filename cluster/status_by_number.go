@@ -116,9 +116,4 @@ func NodeNumbers(ids []uint64) []uint64 {
 
 // UseNumbers replaces the raft ids in the reply with node numbers. That is for a client; a reply to
 // another node keeps its ids.
-func (r *Reply) UseNumbers() {
-	r.Leader = NodeNumber(r.Leader)
-	if len(r.Behind) > 0 {
-		r.Behind = NodeNumbers(r.Behind)
-	}
-}
+func (r *Reply) UseNumbers() { r.Leader = NodeNumber(r.Leader) }

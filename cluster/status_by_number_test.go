@@ -76,9 +76,7 @@ func TestStatusByNumberShowsAPredecessorToItself(t *testing.T) {
 }
 
 func TestAReplyUsesNumbers(t *testing.T) {
-	behind := []uint64{1, 3, SuccessorID(1, Instance{9})}
-	r := Reply{Leader: SuccessorID(2, Instance{9}), Behind: behind}
+	r := Reply{Leader: SuccessorID(2, Instance{9})}
 	r.UseNumbers()
-	require.Equal(t, Reply{Leader: 2, Behind: []uint64{1, 3}}, r)
-	require.True(t, IsSuccessor(behind[2]), "the node may still use the list")
+	require.Equal(t, Reply{Leader: 2}, r)
 }

@@ -42,8 +42,7 @@ func (c *forwardConn) checkReply(got *cluster.Reply) {
 	}
 	delete(c.requests, got.ID)
 	if want := &h.reply; got.Outcome != want.Outcome || got.Reason != want.Reason || got.Leader != want.Leader ||
-		got.Index != want.Index || got.Result != want.Result || !slices.Equal(got.Behind, want.Behind) ||
-		!isSameTxnResponse(got.Txn, want.Txn) {
+		got.Index != want.Index || got.Result != want.Result || !isSameTxnResponse(got.Txn, want.Txn) {
 		c.from.w.fail(forwardCheck, "n%d gets another reply than n%d has given: %s instead of %s",
 			c.from, c.to, model.Text(got), model.Text(want))
 	}

@@ -26,7 +26,7 @@ func (c *promptnessChecker) isExplained(p *process, r *replica.Response, since *
 	}
 	w, write := c.w, r.Kind == replica.Write
 	switch r.Reply.Reason {
-	case cluster.ReasonInvalid, cluster.Reason(outcome.ReasonTxnTooLarge), cluster.ReasonMembersBehind:
+	case cluster.ReasonInvalid, cluster.Reason(outcome.ReasonTxnTooLarge):
 		return write // these depend on the command, and its client checks them
 	case cluster.ReasonDataFull:
 		return write && w.plan.Node.DataBytes > 0

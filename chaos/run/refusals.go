@@ -26,8 +26,8 @@ func (r *run) checkRefusal(caller string, err error) {
 	}
 	report := r.fail
 	switch refused.Reason {
-	case outcome.ReasonDiskFull, outcome.ReasonDataFull, outcome.ReasonMembersBehind:
-		report = r.unchecked // the machine itself may lack disk space or memory, or be slow
+	case outcome.ReasonDiskFull, outcome.ReasonDataFull:
+		report = r.unchecked // the machine itself may lack disk space or memory
 	}
 	report("refusals: at %.3f s, no fault explains the error of %s: %v", r.timeline.Now().Seconds(), caller, err)
 }
@@ -40,6 +40,5 @@ func canCause(k plan.Kind, reason client.Reason) bool {
 	case outcome.ReasonOtherCluster: // a node that has lost its data may found a new cluster
 		return slices.Contains([]plan.Kind{faults.Wipe, faults.Rot, faults.SwapDirectory, plan.DamageFile}, k)
 	}
-	// A member counts as behind until it has reported its version, which any fault can delay.
-	return reason == outcome.ReasonMembersBehind
+	return false
 }

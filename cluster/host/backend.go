@@ -101,7 +101,7 @@ func (h *Host) submitAndWait(ctx context.Context, q replica.Request) (cluster.Re
 		if r.Outcome == cluster.Done {
 			return r, nil
 		}
-		return r, &cluster.Rejection{Outcome: r.Outcome, Reason: r.Reason, Leader: r.Leader, Behind: r.Behind}
+		return r, &cluster.Rejection{Outcome: r.Outcome, Reason: r.Reason, Leader: r.Leader}
 	case <-ctx.Done():
 		return cluster.Reply{}, &cluster.Rejection{
 			Outcome: cluster.Unknown, Reason: cluster.ReasonExpired, Leader: h.Status().Role.Leader,

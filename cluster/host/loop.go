@@ -269,7 +269,7 @@ func (l *loop) publishStatus(now int64, tick bool) {
 		return
 	}
 	l.statusAt = now
-	byID := l.replica.Status()
+	byID := l.replica.Node().Status()
 	s := byID.ByNumber()
 	s.Cluster = l.host.config.Cluster
 	moved := map[uint64]transport.Place{}

@@ -9,12 +9,11 @@ import (
 )
 
 // stallLog logs when this node can't commit as a leader or is overloaded, or can't forward writes
-// or get the format switched as a follower. Its fields are what it has logged last.
+// as a follower. Its fields are what it has logged last.
 type stallLog struct {
 	resignations            uint64
 	stalled, cannotForward  bool
 	stalledAt, overloadedAt time.Time
-	upgradeWait             string
 }
 
 // stallLogEvery is the least time between two warnings of a stall, or of overload. With very slow
@@ -38,13 +37,6 @@ func (l *stallLog) update(log *slog.Logger, s *cluster.Status) {
 	if s.Overloaded && time.Since(l.overloadedAt) >= stallLogEvery {
 		l.overloadedAt = time.Now()
 		log.Warn(statustext.Overloaded)
-	}
-	if wait := statustext.UpgradeWait(s); s.UpgradeFailure != nil && wait != l.upgradeWait {
-		l.upgradeWait = wait
-		log.Warn("this node is not ready: "+wait, "leader", s.Role.Leader)
-	} else if s.Ready && l.upgradeWait != "" {
-		l.upgradeWait = ""
-		log.Info("the cluster has switched its format version, so this node is ready")
 	}
 	if s.Role.Leader == 0 || s.CannotForward == l.cannotForward {
 		return // an election says nothing about the link

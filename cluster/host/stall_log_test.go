@@ -15,10 +15,6 @@ func TestTheLogNamesEachStallOnce(t *testing.T) {
 	var out bytes.Buffer
 	var l stallLog
 	leads, follows := cluster.Role{State: cluster.Leader, Leader: 1}, cluster.Role{Leader: 2}
-	refusal := &cluster.Rejection{Reason: cluster.ReasonMembersBehind, Behind: []uint64{3, 4}}
-	waits := cluster.Status{Resignations: 1, Role: follows, AwaitsUpgrade: true}
-	refused := waits
-	refused.UpgradeFailure = refusal
 	for i, step := range []struct {
 		status cluster.Status
 		line   string
@@ -36,10 +32,6 @@ func TestTheLogNamesEachStallOnce(t *testing.T) {
 		{cluster.Status{Resignations: 1}, ""},
 		{cluster.Status{Resignations: 1, Role: follows, CannotForward: true}, ""},
 		{cluster.Status{Resignations: 1, Role: follows}, "can serve writes again"},
-		{waits, ""}, // as every new cluster does
-		{refused, "start node 3 and node 4 with this build, or upgrade the leader"},
-		{refused, ""},
-		{cluster.Status{Resignations: 1, Role: follows, Ready: true}, "has switched"},
 	} {
 		out.Reset()
 		l.update(slog.New(slog.NewTextHandler(&out, nil)), &step.status)

@@ -69,8 +69,8 @@ const (
 	// The caller's role or key prefixes do not permit the request. Narrow the request, or change
 	// the caller's entry in the access list. On HTTP, `caller` shows that entry.
 	ReasonPermissionDenied
-	// The request needs a later format version, and the cluster can't switch to it because of the
-	// nodes in `members_behind`. Start these nodes, finish the upgrade of all nodes, and retry.
+	// The request needs a later format version than the cluster has. Start all nodes, finish the
+	// upgrade of all nodes, and retry.
 	ReasonMembersBehind
 	// The revision has left the history, which now begins at `oldest_revision`. Read the keys again
 	// at the current revision. To continue a watch, watch from that revision plus one.

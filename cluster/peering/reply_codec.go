@@ -39,18 +39,14 @@ func appendReply(dst []byte, r *cluster.Reply) []byte {
 // These flags say which optional parts an encoded reply has.
 const (
 	replyTxn = 1 << iota
-	replyBehind
+	_        // unused
 	replyLease
-	replyPartsAll = 1<<iota - 1
 )
 
 func appendReplyParts(dst []byte, r *cluster.Reply) []byte {
 	parts := byte(0)
 	if r.Txn != nil {
 		parts |= replyTxn
-	}
-	if len(r.Behind) > 0 {
-		parts |= replyBehind
 	}
 	if r.Result.Lease != 0 || r.Result.TTLMillis != 0 {
 		parts |= replyLease
@@ -63,9 +59,6 @@ func appendReplyParts(dst []byte, r *cluster.Reply) []byte {
 	if r.Txn != nil {
 		dst = appendTxn(dst, r.Txn)
 	}
-	if len(r.Behind) > 0 {
-		dst = wire.AppendNumbers(dst, r.Behind)
-	}
 	if parts&replyLease != 0 {
 		dst = binary.AppendUvarint(binary.AppendUvarint(dst, r.Result.Lease), r.Result.TTLMillis)
 	}
@@ -73,13 +66,13 @@ func appendReplyParts(dst []byte, r *cluster.Reply) []byte {
 }
 
 func readReplyParts(c *wire.Reader, r *cluster.Reply) {
-	parts := c.Bounded("parts of a reply", replyPartsAll)
+	parts := c.Number()
+	if parts&^(replyTxn|replyLease) != 0 {
+		c.Fail("unknown parts of a reply")
+	}
 	r.Result.Branch, r.Result.Changed = c.Number(), c.Number()
 	if parts&replyTxn != 0 {
 		r.Txn = readTxn(c, kv.TxnDepthMax)
-	}
-	if parts&replyBehind != 0 {
-		r.Behind = c.Numbers()
 	}
 	if parts&replyLease != 0 {
 		r.Result.Lease, r.Result.TTLMillis = c.Number(), c.Number()

@@ -18,7 +18,7 @@ func transactionReply() cluster.Reply {
 	leased.Lease = 1 << 62
 	return cluster.Reply{
 		ID: 1, Outcome: cluster.Done, Leader: 2, Index: 3,
-		Result: kv.Result{Revision: 9, Branch: 5, Changed: 2, Lease: 8, TTLMillis: 1000}, Behind: []uint64{3, 300},
+		Result: kv.Result{Revision: 9, Branch: 5, Changed: 2, Lease: 8, TTLMillis: 1000},
 		Txn: &kv.TxnResponse{Succeeded: true, Revision: 9, Ops: []kv.OpResponse{
 			{Kind: kv.OpPut, Previous: []kv.KeyValue{leased}},
 			{Kind: kv.OpDelete, Deleted: 1},

@@ -21,8 +21,7 @@ type upgradeRequest struct {
 	// sent counts the requests, and is the id of the last. The ids of the request table are larger.
 	sent uint64
 	// dueAt is when the next request is due, or 0 if the wait for that has not begun.
-	dueAt   int64
-	failure *cluster.Rejection // of the last request that has ended; nil if it was done
+	dueAt int64
 }
 
 // tick sends a request if one is due, and withdraws one that has expired. leader is the node to
@@ -55,12 +54,6 @@ func (u *upgradeRequest) onReply(r *cluster.Reply) {
 	if u.open.ID == 0 || r.ID != u.open.ID {
 		return
 	}
-	u.failure = nil
-	if r.Outcome != cluster.Done {
-		u.failure = &cluster.Rejection{
-			Outcome: r.Outcome, Reason: r.Reason, Leader: u.open.To, Behind: cluster.NodeNumbers(r.Behind),
-		}
-	}
 	u.open = Withdrawal{}
 }
 
@@ -71,13 +64,4 @@ func (r *Replica) requestUpgrade() {
 		leader = r.role.Leader
 	}
 	r.upgrade.tick(r.now, r.config.ElectionNanos, leader, &r.effects)
-}
-
-// Status returns the node's status, with cluster.Status.UpgradeFailure.
-func (r *Replica) Status() cluster.Status {
-	s := r.node.Status()
-	if f := r.upgrade.failure; s.AwaitsUpgrade && f != nil && f.Leader == s.Role.Leader {
-		s.UpgradeFailure = f
-	}
-	return s
 }

@@ -41,32 +41,29 @@ func firstUpgradeRequest(t *rapid.T) (*group, *forwardedRequest) {
 	return g, f
 }
 
-func TestAFollowerAsksForTheSwitchAndReportsTheRefusal(t *testing.T) {
+func TestAFollowerAsksForTheSwitchAgainAfterARefusal(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		g, f := firstUpgradeRequest(t)
 		m, c := f.from, f.Request.Command
 		require.Equal(t, m.replica.Role().Leader, f.To)
 		require.EqualValues(t, kv.BatchVersion, c.BatchVersion())
 		require.Zero(t, c.Cost().Puts, "a full store admits it")
-		s := m.replica.Status()
+		s := m.replica.Node().Status()
 		require.True(t, s.AwaitsUpgrade)
 		require.False(t, s.Ready)
-		require.Nil(t, s.UpgradeFailure)
 
 		m.inbox.Answer(cluster.Reply{
-			ID: f.ID, Outcome: cluster.Refused, Reason: cluster.ReasonMembersBehind, Behind: []uint64{3},
+			ID: f.ID, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded,
 		})
 		m.turn()
-		require.Equal(t, []uint64{3}, m.replica.Status().UpgradeFailure.Behind)
 		g.waitForUpgrade(election/2-tick/4, func() { require.Empty(t, g.takeForwards(m), "not at once") })
 		g.waitForUpgrade(tick, func() {})
 		require.Len(t, g.takeForwards(m), 1)
 
 		g.settle()
 		g.run(2*election, func(*raftpb.Message) bool { return false }, func() {})
-		s = m.replica.Status()
+		s = m.replica.Node().Status()
 		require.True(t, s.Ready)
-		require.Nil(t, s.UpgradeFailure)
 		require.Empty(t, g.forwards)
 		require.Zero(t, m.inbox.Unanswered(), "the driver got no response")
 	})
@@ -89,7 +86,7 @@ func TestOneRequestForTheSwitchIsOpenUntilItsDeadline(t *testing.T) {
 func TestALeaderThatSwitchesUnaskedGetsNoRequest(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		g := newGroup(t)
-		for i := 0; slices.ContainsFunc(g.members, func(m *member) bool { return !m.replica.Status().Ready }); i++ {
+		for i := 0; slices.ContainsFunc(g.members, func(m *member) bool { return !m.replica.Node().Status().Ready }); i++ {
 			require.Less(t, i, 2000, "all become ready")
 			for _, m := range g.members {
 				m.now += tick / 20

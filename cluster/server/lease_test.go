@@ -2,11 +2,10 @@ package server
 
 import (
 	"context"
+	"fmt"
 	"net/http"
-	"strings"
 	"testing"
 
-	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
@@ -153,8 +152,7 @@ func TestLeasesOfOthers(t *testing.T) {
 	denied(err)
 	_, err = l.Revoke(as(writerToken), &kvpb.RevokeLeaseRequest{Lease: one.Lease})
 	denied(err)
-	r, body := g.send("DELETE /leases/"+strings.TrimSpace(service.JoinNumbers([]uint64{one.Lease})),
-		"Authorization: Bearer "+writerToken, "-")
+	r, body := g.send(fmt.Sprint("DELETE /leases/", one.Lease), "Authorization: Bearer "+writerToken, "-")
 	require.Equal(t, http.StatusForbidden, r.StatusCode, body)
 	stream, err := l.KeepAlive(as(readerToken))
 	require.NoError(t, err)

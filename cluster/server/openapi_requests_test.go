@@ -139,7 +139,7 @@ func openAPIFaults(t *testing.T) map[string]openAPIFault {
 	isAny := func(*kv.Command) bool { return true }
 	isNew := func(c *kv.Command) bool { return c.BatchVersion() > 1 }
 	addsData := func(c *kv.Command) bool { return c.Cost().Puts > 0 || c.Kind == kv.GrantLease }
-	behind := cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonMembersBehind, Behind: []uint64{2}}
+	behind := cluster.Reply{Outcome: cluster.Done, Result: kv.Result{Status: kv.NeedsUpgrade}}
 	full := cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonDataFull}
 	return map[string]openAPIFault{
 		"no fault":          {},

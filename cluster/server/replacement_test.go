@@ -67,11 +67,7 @@ func TestARefusedReplacementIsExplained(t *testing.T) {
 		if c.Kind != cluster.Replace {
 			return nil
 		}
-		r := &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.Reason(reason.Load())}
-		if r.Reason == cluster.ReasonMembersBehind {
-			r.Behind = []uint64{1}
-		}
-		return r
+		return &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.Reason(reason.Load())}
 	}
 	client := kvpb.NewClusterClient(g.dial())
 	for _, c := range []struct {
@@ -80,7 +76,6 @@ func TestARefusedReplacementIsExplained(t *testing.T) {
 		says   string
 	}{
 		{2, cluster.ReasonBehind, "still hears from the member"},
-		{2, cluster.ReasonMembersBehind, "nodes that are down or not upgraded: 1"},
 		{2, cluster.ReasonMembership, "see `lockstep member list`"},
 		{2, cluster.ReasonOverloaded, "one step at a time"},
 		{9, cluster.ReasonMembership, "no such member: node 9"},

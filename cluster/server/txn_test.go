@@ -84,14 +84,6 @@ func TestTransactionsThatAreRefused(t *testing.T) {
 	}
 	require.Zero(t, g.node.machine.Revision())
 	require.Zero(t, g.Admission.Bytes().Used())
-
-	g.node.force(cluster.Reply{
-		Outcome: cluster.Refused, Reason: cluster.Reason(kvpb.Reason_REASON_MEMBERS_BEHIND), Behind: []uint64{2, 3},
-	})
-	_, err := client.Txn(ctx, &kvpb.TxnRequest{Transaction: transaction(t, "then put a 1")})
-	require.ErrorContains(t, err, "nodes that are down or not upgraded: 2,3")
-	require.Equal(t, map[string]string{"members_behind": "2,3"},
-		status.Convert(err).Details()[0].(*errdetails.ErrorInfo).Metadata)
 }
 
 // A transaction that took effect is never refused for what it read.

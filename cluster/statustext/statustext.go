@@ -13,7 +13,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/inodes"
-	"github.com/lockstepdb/lockstep/kv"
 )
 
 // What to check if a link fails while heartbeats pass, and if a leader commits nothing.
@@ -25,28 +24,6 @@ const (
 // Overloaded is a sentence, without its period, about a node that holds or refuses writes.
 const Overloaded = "writes are delayed or refused as overloaded, because they arrive faster than the nodes' links " +
 	"or disks carry them: write less, or repair the slow or missing nodes"
-
-// UpgradeWait says why a node with cluster.Status.AwaitsUpgrade is not ready, and what to do if the
-// leader refuses the switch. It returns "" for any other node.
-func UpgradeWait(s *cluster.Status) string {
-	if !s.AwaitsUpgrade {
-		return ""
-	}
-	wait := fmt.Sprintf("waiting for the switch to format version %d", kv.BatchVersion)
-	switch f := s.UpgradeFailure; {
-	case f == nil:
-		return wait
-	case len(f.Behind) == 0:
-		return fmt.Sprintf("%s, which the leader has not made: %v", wait, f.Reason)
-	default:
-		var nodes []string
-		for _, number := range f.Behind {
-			nodes = append(nodes, fmt.Sprintf("node %d", number))
-		}
-		return fmt.Sprintf("%s, which the leader refuses while a member is down or too old: "+
-			"start %s with this build, or upgrade the leader", wait, strings.Join(nodes, " and "))
-	}
-}
 
 // Resend says why a follower needs another snapshot, and what to do.
 func Resend(c cluster.ResendCause) string {

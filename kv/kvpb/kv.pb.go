@@ -173,8 +173,7 @@ const (
 	Reason_REASON_UNAUTHENTICATED Reason = 18
 	// Refused: the caller's role or key prefix does not cover the operation.
 	Reason_REASON_PERMISSION_DENIED Reason = 19
-	// Refused: the operation needs a later format version, and members that are down or not upgraded
-	// prevent the switch. The ErrorInfo's metadata names them, as members_behind.
+	// Refused: the operation needs a later format version than the cluster has.
 	Reason_REASON_MEMBERS_BEHIND Reason = 20
 	// Refused: the revision is no longer readable. The metadata has the oldest one that is, as
 	// oldest_revision.

@@ -1318,10 +1318,6 @@ components:
         newest_revision: { type: integer, format: int64, description: "The store's current revision." }
         resume_revision: { type: integer, format: int64, description: "The first revision that a watch has not reported completely." }
         txn_operations_max: { type: integer, description: "How many compares and operations a transaction may have." }
-        members_behind:
-          type: array
-          description: The nodes that keep the cluster from switching its format version.
-          items: { type: integer, format: int64 }
         caller:
           type: object
           description: If permission is denied, the caller's own entry of the access list. `prefixes` is absent if the entry allows all keys.

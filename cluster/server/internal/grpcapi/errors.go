@@ -76,7 +76,7 @@ func (s *Server) rejectionError(ctx context.Context, err error, conflict string)
 	}
 	f := service.FailUnknown
 	if r.Outcome == cluster.Refused {
-		f = service.FailureOf(&cluster.Reply{Outcome: r.Outcome, Reason: r.Reason, Behind: r.Behind})
+		f = service.RefusalFor(r.Reason)
 	}
 	if r.Reason == cluster.ReasonFoundsAlone {
 		conflict = fmt.Sprintf("node %d would found a second cluster if it lost its disk: list all nodes in the "+

@@ -48,8 +48,6 @@ type Facts struct {
 	TxnOperationsMax *uint64 `json:"txn_operations_max,omitempty"`
 	// ResumeRevision is the first revision that a watch has not reported completely.
 	ResumeRevision *uint64 `json:"resume_revision,omitempty"`
-	// MembersBehind are the nodes that keep the leader from switching the format version.
-	MembersBehind []uint64 `json:"members_behind,omitempty"`
 }
 
 // Metadata returns the facts as the metadata of a gRPC ErrorInfo.
@@ -62,15 +60,7 @@ func (f *Facts) Metadata() map[string]string {
 			all[name] = strconv.FormatUint(*value, 10)
 		}
 	}
-	if len(f.MembersBehind) > 0 {
-		all["members_behind"] = JoinNumbers(f.MembersBehind)
-	}
 	return all
-}
-
-// JoinNumbers returns the numbers separated by commas.
-func JoinNumbers(numbers []uint64) string {
-	return strings.Trim(strings.ReplaceAll(fmt.Sprint(numbers), " ", ","), "[]")
 }
 
 // WithDetail returns a copy of f with an explanation for one request.
@@ -210,11 +200,7 @@ func RefusalFor(r cluster.Reason) *Failure {
 // if its condition did not hold.
 func FailureOf(r *cluster.Reply) *Failure {
 	if r.Outcome == cluster.Refused {
-		f := RefusalFor(r.Reason)
-		if len(r.Behind) > 0 {
-			f = f.withFacts("nodes that are down or not upgraded: "+JoinNumbers(r.Behind), Facts{MembersBehind: r.Behind})
-		}
-		return f
+		return RefusalFor(r.Reason)
 	}
 	if r.Outcome == cluster.Done && r.Result.Status == kv.Invalid {
 		return failComparedKeys // everything else was validated before the proposal
