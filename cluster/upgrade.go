@@ -20,7 +20,3 @@ func (n *Node) pendingUpgrade() *kv.Command {
 	}
 	return &kv.Command{Kind: kv.Upgrade, Version: kv.BatchVersion, Limits: &limits}
 }
-
-// AwaitsUpgrade returns Status.AwaitsUpgrade, more cheaply than Status. Only the goroutine that
-// calls Step may call it.
-func (n *Node) AwaitsUpgrade() bool { return n.machine.Version() < kv.BatchVersion && n.isReady() }

@@ -60,7 +60,7 @@ func TestANodeIsNotReadyBeforeItHasAppliedTheSwitch(t *testing.T) {
 	require.False(t, s.AwaitsUpgrade)
 }
 
-// A follower's request for the switch is an Upgrade with limits, which must not count.
+// A follower of ba2f9cc3 asks for the switch with an Upgrade, whose limits must not count.
 func TestWritesBeforeTheSwitchRunInTheNewVersion(t *testing.T) {
 	node, _ := leaderBeforeUpgrade(t)
 	node.diskLow = true

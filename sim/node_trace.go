@@ -93,7 +93,7 @@ func (t *stepTracer) emitEffects(p *process, effects *replica.Effects) {
 	}
 	for i := range effects.Forwards {
 		f := &effects.Forwards[i]
-		r := p.originOf(f)
+		r := f.Request.Owner.(*request)
 		t.forwards[forwardID{p.number, p.incarnation, f.ID}] = tracedForward{r, f.To}
 		p.emitForward("sent", r, f.To, f.Timeout, nil)
 	}

@@ -38,6 +38,5 @@
 //     open ones.
 //
 // DiskPolicy and SnapshotReceiver hold two more policies that both drivers share: the reaction to
-// low disk space, and the choice among incoming snapshots. The replica's only request of its own
-// asks the leader to switch the format version (upgrade.go).
+// low disk space, and the choice among incoming snapshots.
 package replica

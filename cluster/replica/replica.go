@@ -45,7 +45,6 @@ type Replica struct {
 	// request has a leader to try, or dispatchWaiting left requests for the next turn.
 	dispatchDue bool
 	stopping    bool
-	upgrade     upgradeRequest
 	snapshots   snapshotSender
 	backups     []uint64 // requests that wait for the machine to be frozen
 
@@ -126,11 +125,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 		r.accept(&b.Requests[i])
 	}
 	for i := range b.Answers {
-		r.upgrade.onReply(&b.Answers[i])
 		r.onReply(&b.Answers[i])
-	}
-	if b.Tick {
-		r.requestUpgrade()
 	}
 	if r.checkKeepAlives && b.Tick {
 		r.abortStrandedKeepAlives()

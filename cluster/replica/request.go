@@ -60,7 +60,7 @@ type Response struct {
 }
 
 // Forward is a request to send to the leader. The driver passes the reply, with the same ID, to
-// Inbox.Answer. Request.Owner is nil for the replica's own request; see upgrade.go.
+// Inbox.Answer.
 type Forward struct {
 	To, ID  uint64
 	Timeout int64 // nanoseconds until the deadline; 0: no deadline

@@ -1,4 +1,4 @@
-# With the bug repeated-switch-sets-limits of sim/bugs (a second command to switch, such as a follower's request, replaces the limits)
+# With the bug repeated-switch-sets-limits of sim/bugs (a second command to switch replaces the limits)
 # this run fails the check "replay".
 version: 1
 seed: 26933
@@ -31,6 +31,9 @@ clients:
   sessions: true
   attempt: 2s
   deadline: 6s
-faults:
-  - {at: 0s, when: leads, after: 25ms, for: 2s, do: lose, message: MsgAppResp, ppm: 1000000}
-operations: []
+  commands:
+    operations: 1
+faults: []
+operations:
+  - {at: 1500ms, client: 1, do: command, number: 1, form: set-limits, seed: 2}
+  - {at: 2s, client: 1, do: command, number: 2, form: upgrade, seed: 4}
