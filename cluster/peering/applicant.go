@@ -22,8 +22,7 @@ const InquiryIntervalNanos = 500_000_000
 const reportRoundsMax = 10
 
 // silentRoundsMax is for how many rounds an Applicant that needs a request waits to be dialled.
-// That matters if its configured peers are gone, and under a leader of 1a3e400c below format 4,
-// which switches only once it knows every lost member's applicant. isDenied ends the wait sooner.
+// That matters if its configured peers are gone. isDenied ends the wait sooner.
 const silentRoundsMax = 4
 
 // usualRoundsMax is after how many rounds an Applicant names the leader's back-off as a possible
@@ -84,10 +83,9 @@ type peerReport struct {
 	number   uint64
 	round    int
 	state    TargetState
-	versions Versions // of commands
-	applies  bool     // the peer is an applicant, too
-	empty    bool     // the peer has no membership
-	founding bool     // the peer waits for the other founding nodes
+	applies  bool // the peer is an applicant, too
+	empty    bool // the peer has no membership
+	founding bool // the peer waits for the other founding nodes
 }
 
 // LookAt returns the arguments for Applicant.Observe. moved is DirectoryState.Moved.
@@ -183,7 +181,7 @@ func (a *Applicant) Verify(h *Hello) error {
 	// A peer learns an instance only from a membership that it has applied, and so is committed.
 	a.agreed = a.agreed || h.Target == a.own.Node && h.TargetInstance == a.own.Instance
 	r := peerReport{
-		number: cluster.NodeNumber(h.Node), round: a.round, state: h.TargetState, versions: h.Commands,
+		number: cluster.NodeNumber(h.Node), round: a.round, state: h.TargetState,
 		applies: h.Application != ApplicationNone, empty: h.TargetState == TargetNoMembership,
 		founding: h.Founding != 0 && !h.Formed,
 	}
@@ -229,7 +227,7 @@ func (a *Applicant) EndRound() error {
 func (a *Applicant) isDenied() bool {
 	denials := 0
 	for _, r := range a.reports {
-		if r.state == TargetMember && r.versions.Oldest >= cluster.ReplacementVersion {
+		if r.state == TargetMember {
 			denials++
 		}
 	}
@@ -273,7 +271,7 @@ func (a *Applicant) Waiting() string {
 		return "it can't be replaced yet, and continues by itself once it can: " + a.obstacle.Error()
 	}
 	var members, lost []string
-	founding, switched := false, false
+	founding := false
 	for _, r := range a.reports {
 		name := fmt.Sprint(r.number)
 		switch {
@@ -283,7 +281,6 @@ func (a *Applicant) Waiting() string {
 			lost, founding = append(lost, name), founding || r.founding
 		default:
 			members = append(members, name)
-			switched = switched || r.versions.Oldest >= cluster.ReplacementVersion
 		}
 	}
 	const rescue = "if a majority has lost its state, see " + manual.Dir + "recovery.md#a-lost-majority"
@@ -325,10 +322,6 @@ func (a *Applicant) Waiting() string {
 		return "auto-replace is off: if data-dir is right and its volume is mounted, " + command
 	case !requested && !a.isAutomatic():
 		return "this directory may hold the only copy of a write, so only an operator replaces it: " + command
-	case a.round > usualRoundsMax && !requested && !switched:
-		// A leader of 1a3e400c switches only on request.
-		return fmt.Sprintf("a replacement needs format version %d, which the cluster does not have yet: "+
-			"to switch and replace, %s", cluster.ReplacementVersion, command)
 	case a.round > usualRoundsMax && !requested:
 		return fmt.Sprintf("it waits for the leader, which must reach it at the member's address (%s answered), and "+
 			"delays a node that was replaced several times in a row: in that case check the disk, and %s; %s",

@@ -103,7 +103,6 @@ func TestTheVerdictOfAnApplicantWithoutTheSetting(t *testing.T) {
 func TestAnApplicantExitsAtOnceIfTwoMembersKnowOfNoRequest(t *testing.T) {
 	a := newApplicant(CauseAbsent, false)
 	denial := Hello{Node: 1, TargetState: TargetMember}
-	denial.Commands = Versions{Oldest: cluster.ReplacementVersion, Newest: cluster.ReplacementVersion}
 	_ = a.Verify(denial) // an applicant refuses every peer
 	require.NoError(t, a.EndRound())
 	require.Contains(t, a.Waiting(), "auto-replace is off")
@@ -254,7 +253,6 @@ func TestTheAdviceFollowsMostMembers(t *testing.T) {
 	}
 }
 
-// A leader of 1a3e400c replaces no node by itself below format 4, so the advice names the command.
 func TestAnApplicantThatWaitsLongNamesTheCommand(t *testing.T) {
 	a, h := newApplicant(CauseAbsent, true), newMember(t, nil, third).Hello(3)
 	for range usualRoundsMax + 1 {
@@ -262,12 +260,8 @@ func TestAnApplicantThatWaitsLongNamesTheCommand(t *testing.T) {
 		require.NotContains(t, a.Waiting(), "member replace")
 		require.NoError(t, a.EndRound())
 	}
-	for format, reason := range map[uint64]string{3: "needs format version 4", 4: "it waits for the leader"} {
-		h.Commands.Oldest = format
-		_ = a.Verify(h)
-		require.Contains(t, a.Waiting(), reason)
-		require.Contains(t, a.Waiting(), "run `lockstep member replace 3`")
-	}
+	require.Contains(t, a.Waiting(), "it waits for the leader")
+	require.Contains(t, a.Waiting(), "run `lockstep member replace 3`")
 }
 
 func TestAnAutomaticApplicantWaitsForSilentPeers(t *testing.T) {

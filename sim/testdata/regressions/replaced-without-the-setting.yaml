@@ -4,7 +4,7 @@ version: 1
 seed: 471
 profile: standard
 nodes: 3
-safety: 502ms
+safety: 6s
 liveness: 60s
 node:
   tick: 100ms
@@ -30,4 +30,5 @@ clients:
 replacement: manual
 faults:
   - {at: 0s, do: wipe, node: "1"}
+  - {at: 0s, for: 6s, do: partition, groups: [[1, 3], [2, 3]]}
 operations: []
