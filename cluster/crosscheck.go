@@ -26,9 +26,6 @@ const (
 	reportRepeats = 3
 	// reportSamples is how many of the newest samples such a report has. A handshake has all.
 	reportSamples = 8
-	// reportVersion begins the context of a MsgHealth that holds a report. It must differ from
-	// healthVersion.
-	reportVersion = 2
 	// outdatedSilenceNanos is how long a member must have been silent before a process that calls
 	// itself outdated is taken for that member, and not for a stray copy of it.
 	outdatedSilenceNanos = 1_000_000_000
@@ -133,9 +130,7 @@ func (n *Node) sendReports() {
 	for i := range n.members.Members {
 		if m := &n.members.Members[i]; m.ID != n.config.ID && (e.repeats <= reportRepeats || e.hasDiverged(m.ID)) {
 			r.DivergedAt, r.Replace = e.peer(m.ID).DivergedAt, m.Lost && n.role.State == Leader
-			n.effects.Messages = append(n.effects.Messages, &raftpb.Message{
-				Type: MsgHealth.Enum(), From: new(n.config.ID), To: new(m.ID), Context: r.Append([]byte{reportVersion}),
-			})
+			n.sendOwn(MsgProgress, m.ID, r.Append)
 		}
 	}
 }
@@ -147,15 +142,11 @@ func (n *Node) crosscheckMessage(m *raftpb.Message) bool {
 	if p != nil {
 		p.Outdated, p.heardAt = false, n.clock.ticks
 	}
-	if isReport(m) {
-		n.onReport(m.GetFrom(), crosscheck.DecodeReport(m.GetContext()[1:]))
+	if KindOf(m) == MsgProgress {
+		n.onReport(m.GetFrom(), crosscheck.DecodeReport(bodyOf(m)))
 		return false
 	}
 	return p == nil || p.DivergedAt == 0
-}
-
-func isReport(m *raftpb.Message) bool {
-	return m.GetType() == MsgHealth && len(m.GetContext()) > 0 && m.GetContext()[0] == reportVersion
 }
 
 // onReport handles a peer's report, which is nil if it was malformed.
@@ -271,7 +262,7 @@ func (n *Node) checkAcknowledgement(m *raftpb.Message) bool {
 // peer may not have found the divergence yet, and would accept them.
 func (n *Node) withholdFromDiverged() {
 	n.effects.Messages = slices.DeleteFunc(n.effects.Messages, func(m *raftpb.Message) bool {
-		return n.evidence.hasDiverged(m.GetTo()) && !isReport(m)
+		return n.evidence.hasDiverged(m.GetTo()) && KindOf(m) != MsgProgress
 	})
 }
 

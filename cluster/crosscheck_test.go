@@ -241,7 +241,9 @@ func TestADivergedPeerGetsOnlyReports(t *testing.T) {
 	s.greet(1, 3)
 	s.advanceTicks(20, 2, 3)
 	require.Empty(t, s.pick(3, 1, raftpb.MsgHeartbeat))
-	require.True(t, slices.ContainsFunc(s.pick(3, 1, MsgHealth), isReport))
+	require.True(t, slices.ContainsFunc(s.pick(3, 1, ownMessageType), func(m *raftpb.Message) bool {
+		return KindOf(m) == MsgProgress
+	}))
 }
 
 // A follower may not know yet that the replacement was canceled.

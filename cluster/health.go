@@ -119,7 +119,7 @@ func (n *Node) timeCommit() {
 // onHealthMessage handles a peer's MsgHealth.
 func (n *Node) onHealthMessage(m *raftpb.Message) {
 	p := n.health.link(m.GetFrom())
-	h, err := decodeHealthMessage(m.GetContext())
+	h, err := decodeHealthMessage(bodyOf(m))
 	if p == nil || err != nil || h.sent.epoch == p.lastSent.epoch && h.sent.nanos <= p.lastSent.nanos {
 		return // a duplicate would look like a long round trip
 	}
@@ -276,6 +276,5 @@ func (n *Node) sendHealth(p *linkTimer, report *healthReport) {
 	if p.echo.epoch != 0 {
 		h.echo, p.echo = healthTime{p.echo.epoch, p.echo.nanos + n.clock.now}, healthTime{}
 	}
-	n.effects.Messages = append(n.effects.Messages,
-		&raftpb.Message{Type: MsgHealth.Enum(), From: new(n.config.ID), To: new(p.id), Context: h.encode()})
+	n.sendOwn(MsgHealth, p.id, h.append)
 }

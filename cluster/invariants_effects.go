@@ -41,7 +41,7 @@ func assertReportDecodes(r *crosscheck.Report) {
 func (h *healthMessage) assertDecodes() {
 	// Only a forged report makes the number of hand-overs exceed the decoder's bound.
 	if r := h.report; invariant.Enabled() && r != nil && r.pause.number <= indexMax {
-		d, err := decodeHealthMessage(h.encode())
+		d, err := decodeHealthMessage(h.append(nil))
 		same := err == nil && d.report.disk == r.disk && d.report.cpu == r.cpu && slices.Equal(d.report.links, r.links)
 		invariant.Assert(same, "the health report of time %d decodes to the same delays", h.sent.nanos)
 	}

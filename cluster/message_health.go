@@ -1,16 +1,8 @@
 package cluster
 
-import (
-	"github.com/lockstepdb/lockstep/cluster/internal/wire"
-	"go.etcd.io/raft/v3/raftpb"
-)
+import "github.com/lockstepdb/lockstep/cluster/internal/wire"
 
-// MsgHealth is the type of the messages with which nodes measure their round trips and report their
-// delays. They have no term, and never reach raft. The number is that of a raft message that nodes
-// do not send to each other, so the codec of raft messages carries it.
-const MsgHealth = raftpb.MsgTransferLeader
-
-// healthMessage is the context of a MsgHealth; docs/format/message.md has the encoding. It needs no
+// healthMessage is the body of a MsgHealth; docs/format/message.md has the encoding. It needs no
 // response: each message echoes a time from the other direction, as in NTP.
 type healthMessage struct {
 	sent healthTime
@@ -42,12 +34,8 @@ type linkReport struct {
 	roundTrips delays
 }
 
-// healthVersion is the version of the encoding. Messages of another version are dropped.
-const healthVersion = 1
-
-func (h *healthMessage) encode() []byte {
-	b := appendUvarints(make([]byte, 0, 48),
-		healthVersion, h.sent.epoch, uint64(h.sent.nanos), h.echo.epoch, uint64(h.echo.nanos))
+func (h *healthMessage) append(b []byte) []byte {
+	b = appendUvarints(b, h.sent.epoch, uint64(h.sent.nanos), h.echo.epoch, uint64(h.echo.nanos))
 	r := h.report
 	if b = wire.AppendBool(b, r != nil); r == nil {
 		return b
@@ -71,9 +59,6 @@ func appendDelays(dst []byte, d *delays) []byte {
 
 func decodeHealthMessage(b []byte) (h healthMessage, err error) {
 	d := decode(b)
-	if d.Number() != healthVersion {
-		d.Fail("unknown version")
-	}
 	h.sent = healthTime{d.Number(), int64(d.Number())}
 	h.echo = healthTime{d.Number(), int64(d.Number())}
 	if d.Bool() {

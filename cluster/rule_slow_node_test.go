@@ -139,7 +139,7 @@ func TestHealthMessagesDecodeOnlyIfComplete(t *testing.T) {
 		links: []linkReport{{SuccessorID(2, Instance{1}), summaryOf(constant(9))}},
 		pause: handOverPause{number: 2, from: 1, cause: SlowLink, unproven: 2, leftNanos: 2 * handOverPauseNanos},
 	}}
-	b := want.encode()
+	b := want.append(nil)
 	got, err := decodeHealthMessage(b)
 	require.NoError(t, err)
 	require.Equal(t, want, got)
@@ -147,6 +147,15 @@ func TestHealthMessagesDecodeOnlyIfComplete(t *testing.T) {
 		_, err := decodeHealthMessage(b[:i])
 		require.Error(t, err)
 	}
+}
+
+func FuzzDecodeHealthMessage(f *testing.F) {
+	f.Add((&healthMessage{sent: healthTime{3, 5}, report: &healthReport{links: []linkReport{{peer: 2}}}}).append(nil))
+	f.Fuzz(func(t *testing.T, b []byte) {
+		if h, err := decodeHealthMessage(b); err == nil {
+			require.Equal(t, b, h.append(nil))
+		}
+	})
 }
 
 // How long a sync appears to take on a starved node depends on where in the stall it ends.

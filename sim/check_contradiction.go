@@ -115,7 +115,7 @@ func (c *contradictionChecker) checkStep(p *process, commit uint64, events []clu
 		}
 	}
 	for _, m := range e.Messages {
-		if !isReport(m) && p.reports(m.GetTo()) {
+		if cluster.KindOf(m) != cluster.MsgProgress && p.reports(m.GetTo()) {
 			w.fail(contradictionCheck, "n%d sends a %v to n%d, which it knows as diverged",
 				p, m.GetType(), aboutNode(m.GetTo()))
 		}

@@ -1,12 +1,10 @@
 package sim
 
 import (
-	"bytes"
 	"cmp"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/sim/plan"
-	"go.etcd.io/raft/v3/raftpb"
 )
 
 // This file verifies that a node which has lost synced writes takes no part. There are two
@@ -72,11 +70,6 @@ func (m promise) isBrokenBy(p *process) bool {
 		d.term == m.term && (m.vote != 0 && d.vote != m.vote || max(d.first+uint64(len(d.entries)), 1) <= m.index))
 }
 
-// isReport reports whether m is a node's periodic report of its progress.
-func isReport(m *raftpb.Message) bool {
-	return m.GetType() == cluster.MsgHealth && bytes.HasPrefix(m.GetContext(), []byte{2})
-}
-
 // checkReports follows the reports in a node's step, without decoding them. If Raft does not
 // tolerate what the node has lost, it may ask for pre-votes, which changes nothing. If it does
 // more, a peer must not have warned it, and the guarantees end. s is from before the step.
@@ -87,16 +80,15 @@ func (p *process) checkReports(s cluster.Marks, events []cluster.Event, e *clust
 		if q := w.process(cmp.Or(m.GetFrom(), events[i].Peer)); q != nil {
 			p.warned = p.warned || p.links[q.number-1].warns &&
 				(m != nil || events[i].Kind == cluster.EventMemberReport)
-			if _, member := p.members.Find(q.id); member && isReport(m) {
+			if _, member := p.members.Find(q.id); member && cluster.KindOf(m) == cluster.MsgProgress {
 				p.heard[q.number] = w.reported[sentReport{m.GetFrom(), string(m.GetContext())}]
 			}
 		}
 	}
 	takesPart := e.Role != nil && e.Role.State == cluster.Leader
 	for _, m := range e.Messages {
-		if !isReport(m) {
-			takesPart = takesPart ||
-				m.GetType() != raftpb.MsgPreVote && m.GetType() != cluster.MsgHealth && !m.GetReject()
+		if k := cluster.KindOf(m); k != cluster.MsgProgress {
+			takesPart = takesPart || (k != cluster.MsgPreVote && !k.IsOwn() && !m.GetReject())
 			continue
 		}
 		// The report may precede the step's other events, so it implies only the state before the

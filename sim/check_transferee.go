@@ -135,7 +135,7 @@ func (c *protocolChecker) recordSignals(p *process, b *nodeState, m *raftpb.Mess
 		}
 		t.followers[from] = f
 	}
-	if !isHealthMessage(m) || !p.avoidsSlowNodes() {
+	if cluster.KindOf(m) != cluster.MsgHealth || !p.avoidsSlowNodes() {
 		return
 	}
 	var numbers [8]uint64

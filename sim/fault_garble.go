@@ -67,7 +67,7 @@ func garbleField(m *raftpb.Message, random *plan.Stream) {
 	case n == 2:
 		m.Type, m.Entries = raftpb.MsgReadIndexResp.Enum(), nil
 	default: // raft knows this type, and no node sends it
-		m.Type, m.Vote = raftpb.MsgTransferLeader.Enum(), new(m.GetFrom())
+		m.Type = raftpb.MsgProp.Enum()
 	}
 }
 

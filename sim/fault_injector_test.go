@@ -10,7 +10,6 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
-	"go.etcd.io/raft/v3/raftpb"
 )
 
 // smallPlan is a plan of 30 s on a network and disks that do nothing wrong, with a write and a read
@@ -275,11 +274,11 @@ func TestClocksJumpAndDrift(t *testing.T) {
 }
 
 func TestLossOfOneLinksMessages(t *testing.T) {
-	l := lossRule{message: raftpb.MsgAppResp, from: 2, to: 1}
-	require.True(t, l.matches(&packet{from: 2, to: 1, kind: raftpb.MsgAppResp}))
+	l := lossRule{message: cluster.MsgAppResp, from: 2, to: 1}
+	require.True(t, l.matches(&packet{from: 2, to: 1, kind: cluster.MsgAppResp}))
 	for _, k := range []packet{
-		{from: 3, to: 1, kind: raftpb.MsgAppResp}, {from: 2, to: 3, kind: raftpb.MsgAppResp},
-		{from: 2, to: 1, kind: raftpb.MsgApp},
+		{from: 3, to: 1, kind: cluster.MsgAppResp}, {from: 2, to: 3, kind: cluster.MsgAppResp},
+		{from: 2, to: 1, kind: cluster.MsgApp},
 	} {
 		require.False(t, l.matches(&k))
 	}

@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -115,7 +116,7 @@ func (n *network) isClogged(from, to uint64) bool {
 // losesSnapshot draws whether a Lose fault that names MsgSnap breaks a transfer as it begins. Older
 // plans keep their runs, in which snapshots pass.
 func (n *network) losesSnapshot(from, to uint64) bool {
-	k := packet{kind: raftpb.MsgSnap, from: from, to: to}
+	k := packet{kind: cluster.MsgSnap, from: from, to: to}
 	return n.w.plan.Defaults == plan.ProductionDefaults && slices.ContainsFunc(n.losses, func(l lossRule) bool {
 		return !l.all && l.matches(&k) && n.w.faults.markIf(l.random.Hit(l.ppm), l.fault)
 	})
@@ -191,7 +192,7 @@ func (n *network) dropMessages(fault *plan.Fault, p *process) func() {
 	if p != nil {
 		l.from = p.number
 	}
-	l.message = raftpb.MessageType(raftpb.MessageType_value[fault.Message])
+	l.message = cluster.MessageKind(raftpb.MessageType_value[fault.Message])
 	n.losses = append(n.losses, l)
 	return func() {
 		for i := range n.losses {

@@ -46,7 +46,7 @@ func (n *nodeNotes) beginStep(p *process, events []cluster.Event) {
 			text = "Event" + eventNames[e.Kind-1]
 		}
 		if m := e.Message; m != nil {
-			text = fmt.Sprintf("%s from n%d", messageNames[m.GetType()], p.w.numberOf(m.GetFrom()))
+			text = fmt.Sprintf("%s from n%d", cluster.KindOf(m), p.w.numberOf(m.GetFrom()))
 		}
 		if len(n.inputs) == inputsShownMax {
 			n.inputs = append(n.inputs, "more")

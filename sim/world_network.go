@@ -47,7 +47,7 @@ type lossRule struct {
 	random  *plan.Stream // the fault's stream
 	fault   *plan.Fault
 	ppm     int
-	message raftpb.MessageType
+	message cluster.MessageKind
 	all     bool
 	// from and to select the sender and the receiver; 0 matches any.
 	from, to uint64
@@ -70,7 +70,7 @@ type packet struct {
 	from, to uint64 // process numbers
 	toID     uint64
 	sender   cluster.Introduction
-	kind     raftpb.MessageType
+	kind     cluster.MessageKind
 	number   uint64 // unique within a run
 	bytes    []byte
 	hash     uint64 // of bytes
@@ -205,7 +205,7 @@ type connection struct {
 // overtakingArrival draws the arrival time of a message that does not wait behind appends. If it is
 // held up, so is what follows it on its connection.
 func (n *network) overtakingArrival(k *packet) int64 {
-	c := connection{k.from, k.to, peering.IsControlMessage(k.kind)}
+	c := connection{k.from, k.to, k.kind.Link() == cluster.ControlLink}
 	wait := n.queueWait(k.from, k.to, len(k.bytes), throttles.overtake)
 	at := max(n.w.now+wait+n.latency(k.from, k.to), n.heldUntil[c])
 	if wait > 0 && n.w.plan.Network.Ordered {
@@ -221,7 +221,7 @@ func (n *network) send(from *process, m *raftpb.Message) {
 	}
 	if m.GetFrom() != from.id {
 		n.w.fail(senderCheck, "n%d sends a %s in the name of n%d: its peers would break the connection",
-			from, messageNames[m.GetType()], aboutNode(m.GetFrom()))
+			from, cluster.KindOf(m).String(), aboutNode(m.GetFrom()))
 		return
 	}
 	k := n.pack(from, m)
@@ -302,7 +302,7 @@ func (n *network) pack(from *process, m *raftpb.Message) *packet {
 	bytes := cluster.AppendMessage(slices.Grow(k.bytes[:0], cluster.MessageSize(m)), m)
 	*k = packet{
 		from: from.number, to: n.w.numberOf(m.GetTo()), toID: m.GetTo(), sender: from.introduction(m.GetTo()),
-		kind: m.GetType(), number: n.sent, bytes: bytes, hash: xxhash.Sum64(bytes),
+		kind: cluster.KindOf(m), number: n.sent, bytes: bytes, hash: xxhash.Sum64(bytes),
 	}
 	return k
 }
@@ -319,7 +319,7 @@ func (n *network) drawLoss(k *packet) bool {
 	if lost := n.links[k.from][k.to].Hit(n.w.plan.Network.LossPPM); lost || n.isCut(k.from, k.to) {
 		return true
 	}
-	if (k.kind == raftpb.MsgApp || k.kind == raftpb.MsgAppResp) && n.dropsAppend(k.from, k.to, len(k.bytes)) {
+	if (k.kind == cluster.MsgApp || k.kind == cluster.MsgAppResp) && n.dropsAppend(k.from, k.to, len(k.bytes)) {
 		return true
 	}
 	for i := range n.losses {
@@ -344,12 +344,12 @@ func (n *network) dispatch(k *packet) {
 		// No connection leads to a member whose directory is gone, so this takes no throughput.
 		n.w.after(n.latency(k.from, k.to), onPacketArrival, k.to, 0, k)
 		return
-	case connections && k.kind != raftpb.MsgApp:
+	case connections && k.kind != cluster.MsgApp:
 		at = n.overtakingArrival(k)
 	default:
 		at = n.arrival(k.from, k.to, len(k.bytes))
 	}
-	if len(n.outbound[k.from]) > 0 && (k.kind == raftpb.MsgHeartbeat || k.kind == raftpb.MsgApp) {
+	if len(n.outbound[k.from]) > 0 && (k.kind == cluster.MsgHeartbeat || k.kind == cluster.MsgApp) {
 		n.w.disturbed.progressUntil = max(n.w.disturbed.progressUntil, at)
 	}
 	n.w.at(at, onPacketArrival, k.to, 0, k)
@@ -386,10 +386,7 @@ func onPacketArrival(w *World, ev *event) {
 
 // emitUndelivered records a trace event for a message that was dropped on arrival.
 func (w *World) emitUndelivered(k *packet, why string) {
-	w.emit(trace.Event{
-		Kind: trace.Lose, Node: k.from, Peer: k.to, What: messageNames[k.kind], Text: why,
-		Numbers: numbers{4: k.number},
-	})
+	w.emitPacket(k, trace.Event{Kind: trace.Lose, Node: k.from, Peer: k.to, Text: why, Numbers: numbers{4: k.number}})
 }
 
 // receive decodes a packet and queues its message for the node.

@@ -47,7 +47,10 @@ func chainReaders(a, b func(*trace.Event)) func(*trace.Event) {
 func (w *World) isTraced() bool { return w.eventLog.reader != nil }
 
 // emit records a trace event at the current time.
-func (w *World) emit(e trace.Event) {
+func (w *World) emit(e trace.Event) { w.emitAs(e.What, e) }
+
+// emitAs is emit, except that the trace's reader gets name instead of e.What, which is hashed.
+func (w *World) emitAs(name string, e trace.Event) {
 	e.At = w.now
 	if len(w.successors) > 0 { // the trace has a lane for each process, not for each id
 		if e.Peer = w.numberOf(e.Peer); w.isTraced() {
@@ -57,6 +60,7 @@ func (w *World) emit(e trace.Event) {
 	w.eventLog.hash.Add(&e)
 	if w.isTraced() {
 		w.eventLog.event = e
+		w.eventLog.event.What = name
 		w.eventLog.reader(&w.eventLog.event)
 	}
 }
@@ -82,15 +86,15 @@ func (w *World) emitLog(client int, format string, args ...any) {
 // numbers holds the numeric fields of a trace event, in the order that its kind defines.
 type numbers = [trace.NumbersMax]uint64
 
-// messageNames holds the names of raft's message types. It avoids the map lookup of their String
-// method.
-var messageNames = func() (names [64]string) {
-	for number, name := range raftpb.MessageType_name {
-		names[number] = name
+// emitPacket records a trace event about a packet, under the name of its kind. The hash takes all
+// of Lockstep's own kinds for one, as the type on the wire does: it covers the bytes anyway.
+func (w *World) emitPacket(k *packet, e trace.Event) {
+	e.What = k.kind.String()
+	if k.kind.IsOwn() {
+		e.What = cluster.MsgHealth.String()
 	}
-	names[cluster.MsgHealth] = "MsgHealth"
-	return names
-}()
+	w.emitAs(k.kind.String(), e)
+}
 
 // emitMessage records a trace event for message m in packet k.
 func (w *World) emitMessage(kind trace.Kind, node, peer uint64, k *packet, m *raftpb.Message) {
@@ -100,6 +104,6 @@ func (w *World) emitMessage(kind trace.Kind, node, peer uint64, k *packet, m *ra
 	} else if w.isTraced() {
 		text = w.eventLog.notes.describeRound(m)
 	}
-	w.emit(trace.Event{Kind: kind, Node: node, Peer: peer, What: messageNames[k.kind], Text: text,
+	w.emitPacket(k, trace.Event{Kind: kind, Node: node, Peer: peer, Text: text,
 		Numbers: numbers{m.GetTerm(), m.GetIndex(), uint64(len(m.GetEntries())), m.GetCommit(), k.number, k.hash}})
 }

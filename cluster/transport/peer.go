@@ -7,7 +7,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/peering"
 )
 
 // peer holds the three long-lived links to one node: control (heartbeats and votes), bulk (log
@@ -62,12 +61,12 @@ func (p *peer) isOtherID(id uint64) bool { return id != p.id && cluster.NodeNumb
 
 func (p *peer) stop() { p.cancel() }
 
-// enqueue queues the message on the link for its type. At the first message that is dropped during
+// enqueue queues the message on the link for its kind. At the first message that is dropped during
 // an outage, it reports the peer to the handler as unreachable. due lists the links that the caller
 // must flush; enqueue adds to it and returns it.
 func (p *peer) enqueue(m *raftpb.Message, due []*link) []*link {
 	l := p.bulk
-	if peering.IsControlMessage(m.GetType()) {
+	if cluster.KindOf(m).Link() == cluster.ControlLink {
 		l = p.control
 	}
 	queued, first := l.queue.(*messageQueue).push(m)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/sim/internal/subject"
 	"github.com/lockstepdb/lockstep/sim/internal/trace"
@@ -139,7 +140,7 @@ func (b *storyBuilder) lastStepSentences() (list []Sentence) {
 		var events []int
 		var items []string
 		for i := last; i >= 0 && b.events[i].At >= since && len(events) < listedMax; i-- {
-			if e := &b.events[i]; e.Kind == kind && e.Node == node && e.What != "MsgHealth" {
+			if e := &b.events[i]; e.Kind == kind && e.Node == node && !isPeriodic(e) {
 				events, items = append(events, i), slices.Insert(items, 0, describe(e))
 			}
 		}
@@ -170,11 +171,16 @@ func (b *storyBuilder) lastStepSentences() (list []Sentence) {
 	return list
 }
 
+// isPeriodic reports whether e is about a message that nodes send regardless of what happens.
+func isPeriodic(e *trace.Event) bool {
+	return e.What == cluster.MsgHealth.String() || e.What == cluster.MsgProgress.String()
+}
+
 // stallSentence describes event i if a message arrives or is lost that could have ended a wait.
 // Heartbeats and reads are left out, because they continue during most stalls.
 func (b *storyBuilder) stallSentence(i int) *Sentence {
 	switch e := &b.events[i]; {
-	case e.Node == 0, e.What == "MsgHealth":
+	case e.Node == 0, isPeriodic(e):
 	case strings.HasPrefix(e.What, "MsgHeartbeat"), strings.HasPrefix(e.What, "MsgReadIndex"):
 	case e.Kind == trace.Receive:
 		return b.sentence(i, "%s receives %s", b.nodeAt(e.Node, i), describeMessage(e))
