@@ -45,7 +45,7 @@ type Link uint8
 const (
 	BulkLink     Link = iota
 	ControlLink       // its messages don't queue after large appends
-	SnapshotLink      // the message follows the snapshot's file
+	SnapshotLink      // only for MsgSnap, which follows the snapshot's file
 )
 
 // messageKinds has the name and link of each kind, and the test of what a correct peer sends.

@@ -26,7 +26,8 @@ first="./test/e2e ./cluster/host ./cmd/lockstep ./chaos/run ./cluster/server ./s
 # server. The other directories have simulators, which compute in one goroutine, and tests that run
 # whole binaries. `make search` races the benchmarks' experiments.
 raced_trees="./kv/... ./cluster/... ./chaos/... ./cmd/lockstep/internal/... ./internal/...
-	./linearizability/... ./bench ./bench/driver ./bench/echo ./bench/load ./bench/workload ./sim/gotest"
+	./linearizability/... ./bench ./bench/driver ./bench/echo ./bench/load ./bench/validate ./bench/workload
+	./sim/gotest"
 starts_goroutine='^[[:space:]]*go [[:alpha:](]|[.](Go|Serve|AfterFunc|NewServer)[(]'
 # This test of test/e2e runs alone, because real alerts would report a starved machine.
 alone=TestMonitoringShowsTheTrueState

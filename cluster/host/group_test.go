@@ -332,7 +332,7 @@ func (g *group) leader() *member {
 	return found
 }
 
-// skipFirstElectionTimeout makes a node of a new cluster campaign, as a transfer of leadership does.
+// skipFirstElectionTimeout makes a node of a new cluster campaign, as a leader transfer does.
 // It does nothing while a link is down, since that campaign could fail.
 func (m *member) skipFirstElectionTimeout() {
 	isDown := func(link transport.PeerStats) bool { return link.Kind == transport.Control && !link.Connected }

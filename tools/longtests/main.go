@@ -4,8 +4,8 @@
 //	go run ./tools/longtests ./kv ./sim
 //
 // Each line has a directory and the name of a test. A test is long if it calls one of the functions
-// in asksForLength, itself or through declarations in its directory's test files. Declarations are
-// matched by name alone, so the command may print a test too many.
+// in asksForLength, itself or through declarations in its directory. Declarations are matched by
+// name alone, so the command may print a test too many.
 package main
 
 import (
@@ -49,7 +49,7 @@ func longTests(dir string) (tests []string, err error) {
 	}
 	users := map[string][]string{} // for each name, the declarations that use it
 	for _, file := range files {
-		if !strings.HasSuffix(file.Name(), "_test.go") {
+		if !strings.HasSuffix(file.Name(), ".go") {
 			continue
 		}
 		path := filepath.Join(dir, file.Name())

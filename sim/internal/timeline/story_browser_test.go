@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
+	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
 )
 
 func pageStory(t *testing.T, b tab) {
