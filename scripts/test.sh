@@ -91,8 +91,9 @@ short() {
 	others=$(echo "$imports" | cut -d ' ' -f 1 | grep -vxF "$uncached")
 	# These variables are read before the cache begins to record.
 	unseen=$(env | grep -E '^(FRESH_SEEDS|RAPID_[A-Z]*)=')
-	# The uncached packages mostly wait for their clusters, while the others mostly compile.
-	(plain -p $((cpus + 2)) -short $uncached && in_sim_nodes -short ./... && exit $status) &
+	# The uncached packages mostly wait for their clusters, while the others mostly compile. With
+	# more packages at once, the clusters would starve.
+	(plain -p "$cpus" -short $uncached && in_sim_nodes -short ./... && exit $status) &
 	cached -p $((cpus + 1)) ${unseen:+-count=1} -short $others
 	wait $! || status=1
 }
