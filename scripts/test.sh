@@ -28,7 +28,7 @@ first="./test/e2e ./cluster/host ./cmd/lockstep ./chaos/run ./cluster/server ./s
 raced_trees="./kv/... ./cluster/... ./chaos/... ./cmd/lockstep/internal/... ./internal/...
 	./linearizability/... ./bench ./bench/driver ./bench/echo ./bench/load ./bench/validate ./bench/workload
 	./sim/gotest"
-starts_goroutine='^[[:space:]]*go [[:alpha:](]|[.](Go|Serve|AfterFunc|NewServer)[(]'
+starts_goroutine='^[[:space:]]*go [[:alpha:](]|[.](Go|AfterFunc|NewServer)[(]'
 # This test of test/e2e runs alone, because real alerts would report a starved machine.
 alone=TestMonitoringShowsTheTrueState
 

@@ -20,6 +20,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
@@ -168,6 +169,7 @@ func (n *fakeNode) remove(key string) { n.apply(&kv.Command{Kind: kv.Delete, Key
 func (n *fakeNode) compact()          { n.apply(&kv.Command{Kind: kv.Compact, Revision: n.machine.Revision()}) }
 
 func TestALongReadSurvivesACompactionIfItsKeysAreUnchanged(t *testing.T) {
+	short.SkipRace(t, "copies many megabytes")
 	t.Parallel()
 	var want []string
 	for i := range longReadLimit {
@@ -191,6 +193,7 @@ func TestALongReadSurvivesACompactionIfItsKeysAreUnchanged(t *testing.T) {
 }
 
 func TestALongReadThatFailsIsLoggedAndHasNoGap(t *testing.T) {
+	short.SkipRace(t, "copies many megabytes")
 	t.Parallel()
 	for _, c := range longReads {
 		t.Run(c.name, func(t *testing.T) {

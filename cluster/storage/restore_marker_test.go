@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
 var foundingIdentity = Identity{Cluster: "green", Node: 1}
@@ -41,6 +42,7 @@ func cutRestore(t *testing.T, fsys *vfs.Mem, at int) (crashed []*vfs.Mem) {
 
 // The power fails at each call of a restore, and again at each call of its repetition.
 func TestAnInterruptedRestoreIsRefusedAndCanBeRepeated(t *testing.T) {
+	short.SkipRace(t, "computes in one goroutine")
 	t.Parallel()
 	states := 0
 	var try func(fsys *vfs.Mem, cuts int)

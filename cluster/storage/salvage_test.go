@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 )
 
@@ -81,6 +82,7 @@ func TestSalvageOfASetOfOldFiles(t *testing.T) {
 // Salvage finds in a healthy directory what Recover finds. After damage anywhere in the log, what
 // it reports as committed is a prefix of that.
 func TestSalvageAgreesWithRecovery(t *testing.T) {
+	short.SkipRace(t, "computes in one goroutine")
 	compared := 0
 	for seed := range int64(300) {
 		random := rand.New(rand.NewSource(seed))

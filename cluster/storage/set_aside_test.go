@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 )
 
@@ -72,6 +73,7 @@ func (f splitFS) Rename(from, to string) error {
 }
 
 func TestSetAsideSurvivesACrashAtEveryOperation(t *testing.T) {
+	short.SkipRace(t, "computes in one goroutine")
 	base := newDir(t)
 	for range replacedKeptMax { // so that the oldest is deleted
 		fillStore(t, base, testDir)

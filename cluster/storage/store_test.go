@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -121,6 +122,7 @@ func TestGiantEntryGetsASegmentOfItsSize(t *testing.T) {
 }
 
 func TestBigAppendIsDividedAndComesBack(t *testing.T) {
+	short.SkipRace(t, "copies many megabytes")
 	fsys := newDir(t)
 	o := Options{DiskReserveBytes: -1, SegmentBytes: 4 << 20}
 	s, _ := start(t, fsys, o)

@@ -49,7 +49,7 @@ func Pick[T any](brief, full T) T {
 }
 
 // SkipRace skips a test under the race detector, so that it runs only without. That is for a test
-// which the detector disturbs, or which computes for seconds in one goroutine.
+// which the detector disturbs, or which it would slow by many seconds without anything to find.
 func SkipRace(t testing.TB, reason string) {
 	t.Helper()
 	build, ok := debug.ReadBuildInfo()

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/assertions"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 )
 
@@ -44,6 +45,7 @@ func TestFilesAreReadAsPeopleSaveThem(t *testing.T) {
 }
 
 func TestOtherFormatsAreRefusedWithTheCause(t *testing.T) {
+	short.SkipRace(t, "copies many megabytes")
 	for text, cause := range map[string]string{
 		`KEY  REVISION  VALUE`:                            "kv list --json",
 		`[` + validEntry + `]`:                            "jq -c",
@@ -190,6 +192,7 @@ func TestOnlyAListWithoutValuesKeepsExistingKeys(t *testing.T) {
 }
 
 func TestAListMayBeLongerThanAnEntry(t *testing.T) {
+	short.SkipRace(t, "copies many megabytes")
 	entry := `{"key":"a","value":"` + strings.Repeat("v", entryBytesMax/2) + `"}`
 	in, err := readImportEntries(strings.NewReader(`{"keys":[`+entry+","+entry+","+entry+`],"more":true}`),
 		readOptions{Progress: func(int) {}})
