@@ -131,6 +131,7 @@ func newFaultHistory(t *testing.T) *faultHistory {
 		m.deps.FS = vfs.NewMem()
 	}
 	one, two, three := g.members[0], g.members[1], g.members[2]
+	three.config.Raft.SnapshotEntries = 33 // otherwise its snapshots may equal those of node 1
 	one.start()
 	h.first = imageOf(t, one)
 	two.start()
