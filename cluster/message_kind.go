@@ -111,8 +111,9 @@ const indexMax = 1 << 62
 // node. A message that passed the transport's checksums and the decoder may still come from a
 // faulty or newer release, and raft would trust it.
 func isValidMessage(m *raftpb.Message, self uint64) bool {
-	if m.GetTo() != self || m.GetFrom() == self || m.GetFrom() == 0 || m.GetIndex() > indexMax ||
-		m.GetFrom() > indexMax && !IsSuccessor(m.GetFrom()) || m.GetTerm() > indexMax {
+	from := m.GetFrom()
+	isFromPeer := from != self && from != 0 && (from <= indexMax || IsSuccessor(from))
+	if m.GetTo() != self || !isFromPeer || m.GetIndex() > indexMax || m.GetTerm() > indexMax {
 		return false
 	}
 	return messageKinds[KindOf(m)].isValid(m)
